@@ -63,6 +63,8 @@ const CANCELLED =
   /^(?:cancell?ed|dropped|withdrawn) ?[:–—-] ?| ?[([] ?(?:cancell?ed|dropped|withdrawn) ?[)\]]$/i;
 const LENGTH_WITH_REMARK =
   /(?<=[([])~?\d[\d.+-]* ?(?:m|mins?|minutes|h|hours?) (?!of |per )\p{Ll}[^()[\]]*?(?=, \p{Lu}|[)\]])/u;
+/** The sign of a timebox, as in "<= 10m: Update". */
+const AT_MOST = /(?<=^|[([])(?:<=?|≤) ?(?=\d{1,3} ?(?:m|mins?|minutes|h|hours?)(?:[:,]|[)\]]$| [-–—]))/;
 const TICKET = /(?:^| )#([\p{L}\p{N}][\p{L}\p{N}_-]*)/gu;
 const ROUND = /^(?:round|runde|tour de table|ronda) ?: ?(?=\S)/i;
 const NAMES_IN_BRACKETS = / ?[([]([^()[\]]{1,120})[)\]]$/;
@@ -95,6 +97,7 @@ export function readAgendaLine(line: string, options: LineOptions = {}): AgendaL
   const cancelled = isReviewed === true && reads('cancelled') && rest.take(CANCELLED, 'cancelled');
   if (isReviewed && reads('slides')) rest.take(/(?<=\S) (?:- slides|\(slides\))$/, 'slides');
   const time = start ?? (reads('time') ? takeInnerTime(rest) : null);
+  if (reads('duration')) rest.take(AT_MOST, 'duration');
   const isBareAllowed = shorthand !== undefined && start?.end === null;
   const duration = reads('duration')
     ? (isReviewed && takeRemarked(rest)) || takeDuration(rest) || takeBareLength(rest, isBareAllowed)

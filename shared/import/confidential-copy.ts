@@ -73,7 +73,7 @@ export function withSecretTitles(record: MeetingRecord): MeetingRecord | null {
   return secret.size === 0 ? null : mapItems(record, (item) => marked(item, secret.has(item.id)));
 }
 
-/** Marks all that can be marked. Text that was kept in the meeting's details cannot, and moves into an item. */
+/** Marks all that can be marked. Text that was kept in the meeting's details or overview cannot, and moves into an item. */
 export function allConfidential(record: MeetingRecord, newId: NewId): MeetingRecord {
   const isNote = ({ kind, value, details }: JoinWay): boolean => kind === 'other' && value + details !== '';
   const notes = record.logistics.filter(isNote).map(({ label, value, details }) => {
@@ -83,8 +83,10 @@ export function allConfidential(record: MeetingRecord, newId: NewId): MeetingRec
     );
     return outcomeItem(label, content, { newId });
   });
+  const { overview, ...rest } = record;
+  if (overview) notes.unshift(outcomeItem(record.meta.title, overview.content, { newId }));
   return {
-    ...record,
+    ...rest,
     logistics: record.logistics.filter((entry) => !isNote(entry)),
     days: withItems(record, notes, newId).map((day) => ({
       ...day,

@@ -18,6 +18,7 @@ import { type ImportProblem, NO_MEETING, overLimit, refuse } from './import-prob
 import { finish, type ImportedMeeting, readMeetings } from './read-meetings.ts';
 import type { ImportOptions } from './recognise/read-record.ts';
 import { draftReport } from './report/fidelity-report.ts';
+import { linesOfText } from './report/written-lines.ts';
 import { limitPassed, MAX_NODES } from './tree/html-tree.ts';
 import type { Page } from './tree/page.ts';
 import { partText } from './tree/sections.ts';
@@ -64,7 +65,7 @@ export function importPage(source: PageSource, options: ImportOptions): Imported
         source,
       };
     });
-    return importPages([page], name, options);
+    return importPages([format === 'html' ? page : { ...page, written: linesOfText(text) }], name, options);
   });
 }
 

@@ -13,7 +13,8 @@ import { readAgenda } from './recognise/agenda/agenda-reader.ts';
 import { buildDays } from './recognise/agenda/build-agenda.ts';
 import { placedText } from './recognise/placed-part.ts';
 import { type SplitCall, splitCall } from './recognise/split-call.ts';
-import { zoneOf } from './recognise/vocabulary.ts';
+import { isAgendaHeading, zoneOf } from './recognise/vocabulary.ts';
+import { compareItems, type Heading } from './report/compare-items.ts';
 
 export interface AgendaOptions extends PasteOptions {
   /** Date of the day that it is pasted into. */
@@ -38,6 +39,7 @@ export function readPastedAgenda(text: string, options: AgendaOptions): Result<P
   const { newId, date, readLine } = options;
   const { text: rest, ...call } = withoutCall(text);
   if (rest.trim() === '' && call.dialIn.length > 0) return ok({ days: [], people: [], findings: [], call });
+  const headings = rest.split('\n').flatMap(headingOf);
   const agenda = readPasted(withoutHeading(rest), options, (parts, { report, people }) => {
     const mayBeNew = (name: string): boolean =>
       parts.kind === 'table' ? name.includes(' ') : isFullName(name);
@@ -61,12 +63,22 @@ export function readPastedAgenda(text: string, options: AgendaOptions): Result<P
       moderators: [],
     };
     const days = buildDays(drafts, context).map((day, i) => ({ ...day, isDated: isDated(drafts[i], date) }));
+    compareItems(drafts, days, { headings, isMinutes: false, isPerson: people.isKnown }, report);
     return ok({ days });
   });
   if (!agenda.ok) return agenda;
   // Who presents in a meeting comes to it.
   const people = agenda.value.people.map((person) => ({ ...person, kind: 'attendee' as const }));
   return ok({ ...agenda.value, people, call });
+}
+
+/** A heading of Markdown, or the word "Agenda" in a line of its own. */
+function headingOf(written: string, index: number): Heading[] {
+  const level = /^#{1,6}(?= )/.exec(written)?.[0].length;
+  const text = written.replace(/[#*]/g, '').trim();
+  return level || (/^\**\p{L}/u.test(written) && isAgendaHeading(text))
+    ? [{ line: index + 1, level: level ?? 1, text }]
+    : [];
 }
 
 /** "Agenda" over the items is none of them. Its line stays, so that findings name the lines of the text. */

@@ -35,6 +35,8 @@ import {
   type Origin,
   type ReportDraft,
 } from './report/fidelity-report.ts';
+import { findLostWords } from './report/lost-words.ts';
+import { linesOfParts } from './report/written-lines.ts';
 import { idsOf, type LineRoles, nodesOfPart } from './tree/line-ids.ts';
 import type { Page } from './tree/page.ts';
 
@@ -53,12 +55,32 @@ export interface Correcting {
 
 const linesOn = ({ parts }: Page): string[] => idsOf(parts.flatMap(nodesOfPart));
 
-/** What a page says is confidential is marked so. Where things came from goes into `origins`. */
+/** Where things came from goes into `origins`. Words that none of the meetings has are reported with the newest. */
 export function readMeetings(
   page: Page,
   name: string,
   options: ImportOptions,
   origins: Origin[] = [],
+  correcting?: Correcting,
+): ImportedMeeting[] {
+  const meetings = readMarked(page, name, options, origins, correcting);
+  const [first, ...earlier] = meetings;
+  if (!first || page.isOwn) return meetings;
+  const lines = linesOfParts(page.parts);
+  const [records, reports] = [meetings.map(({ record }) => record), meetings.map(({ report }) => report)];
+  const lost = findLostWords(page.written ?? lines, lines, records, reports);
+  return [
+    { ...first, report: { ...first.report, findings: [...first.report.findings, ...lost] } },
+    ...earlier,
+  ];
+}
+
+/** What a page says is confidential is marked so. */
+function readMarked(
+  page: Page,
+  name: string,
+  options: ImportOptions,
+  origins: Origin[],
   correcting?: Correcting,
 ): ImportedMeeting[] {
   const read = (one: Page) => readPage(one, name, options, origins, correcting);

@@ -100,7 +100,10 @@ function pageOf(name: string, { pages, tagged, blank }: PdfText): Page {
     ...(blank > 0 ? [told(message('import.finding.scannedPages', { count: blank }))] : []),
     ...marginFindings(margins),
   ];
-  return { title: '', parts: partsOf(paragraphsOf(body), 1), findings };
+  const written = body
+    .flat()
+    .map(({ runs }) => ({ line: null, text: runs.map(({ text }) => text).join('') }));
+  return { title: '', parts: partsOf(paragraphsOf(body), 1), written, findings };
 }
 
 /** Reads the tags only of Quorum's own PDFs. The attached pages of a pack have none. */

@@ -83,6 +83,10 @@ export async function readPages(bytes: Uint8Array, options: ReadOptions): Promis
   return [
     {
       ...page,
+      // mammoth skips what it does not know. The list labels between noncharacters are no text of the document.
+      written: xml('document')
+        .split('</w:p>')
+        .map((one) => ({ line: null, text: wordsOf(one).replace(/\ufdd0[^\ufdd1]*\ufdd1/g, '') })),
       pictures,
       isOwn,
       isConfidential,

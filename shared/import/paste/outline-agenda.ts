@@ -71,6 +71,7 @@ export function readOutlineAgenda(outline: readonly Point[], context: OutlineCon
         (above?.prep ?? waiting).push(...notesOf([isOwn ? point : { ...point, children: [] }]));
         if (!isOwn) visit(children);
       } else {
+        if (role === 'caption') context.report.read(line, text, 'section');
         const endsSection = role === 'caption' && lines.some(({ item }) => item);
         if (role !== 'caption' || endsSection)
           lines.push({ ...base, isSection: role === 'section' || endsSection });
@@ -122,12 +123,14 @@ function itemOf(point: Point, { report, accepts, readLine }: OutlineContext): It
   // After its number, the "1." of "1. Lesung" is a word.
   const written = marker ? `${/\w/.test(marker) && /^\d+\. /.test(text) ? '1.' : '-'} ${text}` : text;
   const typed = readLine(written, accepts, list);
+  if (cancelled) report.read(line, point.text, 'item');
   const {
     unclear = [],
     time,
-    read: _,
+    read = [written],
     ...fields
   }: Partial<PastedLine & ItemLine> = typed ?? readItemLine(written, { accepts, list });
+  for (const words of read) report.read(line, words, 'item');
   for (const { typed: name, candidates } of unclear)
     report.find(
       'look-alike',

@@ -48,6 +48,7 @@ export function readAgendaLines(lines: readonly AgendaLine[], context: LineConte
     const over = hours && { ...hours, line };
     const begin = over && { ...over, end: null };
     const day = isInner ? null : readDayLabel(words);
+    if (!item && !isInner) report.read(line, text.slice(words.length), 'start');
     if (item) addItem(item);
     else if (moderatorLabel(text) > 0) builder.startModerators([textNode(text)], line);
     else if (isInner && at.open) at.open.notes.push(paragraphNode(nodes, line));
@@ -63,7 +64,8 @@ export function readAgendaLines(lines: readonly AgendaLine[], context: LineConte
       builder.startBlock(line, words.replace(/:$/, ''));
       startHours(begin);
     } else if (/[\p{L}\p{N}]/u.test(text)) {
-      const { read: _, ...fields } = readItemLine(text, { accepts, list });
+      const { read, ...fields } = readItemLine(text, { accepts, list });
+      for (const part of read) report.read(line, part, 'item');
       addItem({ ...plainItem('', line), ...fields, ids: idsOf(nodes) });
     } else report.find('leftover', line, text, message('import.finding.noWords'));
   }
@@ -74,6 +76,7 @@ export function readAgendaLines(lines: readonly AgendaLine[], context: LineConte
 
   /** "Day 1", and in the next line its date, are one day. */
   function startDay(label: DayLabel, line: number, text: string): void {
+    report.read(line, label.read, 'day');
     const last = days.at(-1);
     const both = last?.blocks.length === 0 && last.label ? mergeLabels(last.label, label) : null;
     if (last && both) {

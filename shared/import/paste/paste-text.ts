@@ -6,6 +6,8 @@ import type { Person } from '../../domain/meeting.ts';
 import { foldName } from '../../domain/people/person-search.ts';
 import { createPeopleBook, type PeopleBook } from '../recognise/people/people-book.ts';
 import { draftReport, type Finding, type FindingKind, type ReportDraft } from '../report/fidelity-report.ts';
+import { findLostWords } from '../report/lost-words.ts';
+import { linesOfText } from '../report/written-lines.ts';
 import { TooComplex } from '../tree/html-tree.ts';
 import { markdownCells } from './markdown-cell.ts';
 import { type Point, readOutline, withoutListTabs } from './outline.ts';
@@ -74,7 +76,9 @@ export function readPasted<Content>(
     const content = read(parts, { report, people });
     if (!content.ok) return content;
     const fresh = book.finish().filter(({ id }) => !known.has(id));
-    const findings = report.finish().findings.filter(({ kind }) => !EXPECTED.includes(kind));
+    const told = report.finish();
+    const lost = findLostWords(linesOfText(text), [], [content.value, book.finish()], [told]);
+    const findings = [...told.findings.filter(({ kind }) => !EXPECTED.includes(kind)), ...lost];
     return ok({ ...content.value, people: fresh, findings });
   };
   try {

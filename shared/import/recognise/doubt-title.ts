@@ -5,6 +5,7 @@ import * as words from './doubt-words.ts';
 import { fold } from './label-key.ts';
 import { namesMeeting } from './outline/find-title.ts';
 import type { PlacedPage } from './placed-part.ts';
+import { zoneOf } from './vocabulary.ts';
 
 export type Warn = (key: MessageKey, text?: string, line?: number) => void;
 
@@ -25,12 +26,14 @@ export function doubtTitle({ page, title, titleLine }: PlacedPage, isMinutes: bo
   const isCertain =
     isDeclared ||
     (namesMeeting(title) && !isHidden && !hasRival) ||
-    (main.join('\n') === title &&
+    (main.filter((text) => !zoneOf(text)).join('\n') === title &&
       page.parts.filter((part) => part.line < titleLine && !('isMetadata' in part)).length < 2) ||
     page.series;
   if (words.ODD_TITLE.test(title)) warn('import.finding.oddTitle', title);
+  // A sheet or a pasted list has no title to find.
+  else if (titleLine === 0 && (isMinutes || main.some((text) => !zoneOf(text))))
+    warn('import.finding.noTitle');
   else if (!isMinutes) return;
-  else if (titleLine === 0) warn('import.finding.noTitle');
   else if (words.ANY_MINUTES.test(fold(withoutDates(title))))
     warn('import.finding.vagueTitle', title, titleLine);
   else if (!isCertain || title.length > LONGEST_TITLE) warn('import.finding.guessedTitle', title, titleLine);

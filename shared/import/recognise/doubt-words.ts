@@ -19,9 +19,9 @@ const TASK = anyOf(
 );
 /** A name and what follows it. The words of the second group count only after an attendee. */
 const WILL =
-  /(?<![\p{L}'’]|\b(?:[Tt]he|[Aa]) )(\p{Lu}[\p{L}-]{0,30})\)?(?:(?: (?:will|shall|is to|is going to|(?<!We |All )agreed to|said (?:that )?s?he would)|(?<=^(?:\S+ (?:and|&) )?\S+(?<!ed|ing|s|ion|ment)) to) (?!be (?!\w+ing )|not |have |the |an? )|( (?:to|should|needs to|wird|soll|macht|va|doit|debe|\p{Ll}{0,20}(?:era|ira|dra|rá))|: will) )\p{Ll}/gu;
+  /(?<![\p{L}'’]|\b(?:[Tt]he|[Aa]) )(\p{Lu}[\p{L}-]{0,30})\)?(?:(?: (?:will|shall|is to|is going to|(?<!We |All )agreed to|said (?:that )?s?he would)|(?<=^(?:\S+ (?:and|&) )?\S+(?<!ed|ing|s|ion|ment)) to) (?!be (?!\w+ing )|(?:not|have|the|an?|me|us|this|that|all|our)\b)|( (?:to|should|needs to|wird|soll|macht|va|doit|debe|\p{Ll}{0,20}(?:era|ira|dra|rá))|: will) )\p{Ll}/gu;
 const NOBODY =
-  /^(?:It|This|That|There|These|They|Which|What|How|Due|Need|Want|Up|Back|Welcome|Vote|Call|Members|Move|Link|Request|Proposal|Similar|Agenda|\w+(?:[st]ion|ment|ing))$/;
+  /^(?:It|This|That|There|These|They|Which|What|How|Due|Need|Want|Up|Back|Welcome|Vote|Call|Members|Move|Link|Request|Proposal|Similar|Agenda|Remember|Continue|Like|Change|Try|Plan|Hope|Good|Nice|Hard|Easy|Time|Not|Where|When|Whether|Desire|Intent|Goal|Idea|Aim|Able|Prior|According|Thanks|Feedback|\w+(?:[st]ion|ment|ing|ility|ful|[ct]ally|[ts]ely|[cn]tly))$/;
 /** "(AL)", "(AL / BE)" or "[Ann]" at the end. */
 const OWNER = /\S+ \S+ \S+ [([](\p{Lu}[\p{L} ]{1,30}?)(?: ?[/&,] ?[\p{L} ]{2,30}){0,4}[)\]][.,;]?$/u;
 
@@ -65,7 +65,7 @@ export const LABEL: RegExp =
   /^\p{Lu}[\p{L}'’]{2,20}(?: [\p{L}&'’]{1,20}){0,2} ?:$|^(?!ATTEST|MOTION|CARRIED|PASSED|APPROVED)\p{Lu}{4}[\p{Lu} &'’]{0,40}$/u;
 /** Often without text. */
 export const FORMALITY: RegExp =
-  /order|open|welcome|agenda|adjourn|clos|other|aob|begru|sonstig|divers|varios/;
+  /order|open|welcome|agenda|adjourn|introduc|note.?tak|minutes approv|clos|other|aob|begru|sonstig|divers|varios/;
 export const DETAIL: RegExp =
   /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|^(?:attendees|visitors|present|meeting)(?: \(.*\))?$|\bseconded\b|^meeting minutes\b.*\d{4}$/;
 export const MORE_PEOPLE: RegExp =

@@ -70,7 +70,20 @@ export function reportDoubts(
   const topics = items.map(({ title }) => title).filter((title) => title !== titles.notes);
   const sizes = items.map(({ prep, minutes }) => plainText(prep).length + plainText(minutes).length);
   const [most, total] = [sizes.reduce((a, b) => Math.max(a, b), 0), sizes.reduce((a, b) => a + b, 0)];
-  const isLopsided = most > LONG_ITEM && (most > total * LARGEST_SHARE || (most > 3000 && topics.length < 4));
+  const longest = items[sizes.indexOf(most)]?.title ?? '';
+  // Among several items, one with a heading of its own is simply long.
+  const isHeaded =
+    topics.length > 2 &&
+    topics.includes(longest) &&
+    parts.some(
+      ({ part }) =>
+        part.kind === 'heading' &&
+        !part.isGuessed &&
+        keyOf(part.text).startsWith(keyOf(longest)) &&
+        !zoneOf(part.text),
+    );
+  const isLopsided =
+    !isHeaded && most > LONG_ITEM && (most > total * LARGEST_SHARE || (most > 3000 && topics.length < 4));
   const isRegister = parts.some(({ zone }) => ['actions', 'decisions', 'proposals'].includes(zone));
 
   if (topics.length === 0 && (items.length > 0 || isMinutes || !isRegister)) warn('import.finding.noTopics');
@@ -212,9 +225,10 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
       warn('import.finding.unreadAction', text, line);
     else if (isNames && !known.has(text)) warn('import.finding.unreadNames', text, line);
     else if (isHidden || (isText && isTitle)) warn('import.finding.unreadTopic', text, line);
-    // The text of items was looked over as it was read.
+    // The text of items was looked over as it was read. A name at the end of a title is its presenter's.
+    const said = isTopic ? text.replace(/ [([][^()[\]]*[)\]]$/, '') : text;
     if ((zone === 'other' || isTopic) && text.split(' ').length > 4)
-      for (const doubt of words.unreadOutcomes(text, (name) => known.has(name))) warn(doubt, text, line);
+      for (const doubt of words.unreadOutcomes(said, (name) => known.has(name))) warn(doubt, text, line);
   });
 }
 

@@ -9,10 +9,11 @@ import type { ReportDraft } from '../report/fidelity-report.ts';
 import { isBlank, linesOf, textOf } from '../tree/html-text.ts';
 import type { HtmlNode } from '../tree/html-tree.ts';
 import type { PagePart } from '../tree/page.ts';
-import { headingPart } from '../tree/sections.ts';
+import { bodyLines, headingPart, partText } from '../tree/sections.ts';
 import { contentOf } from './agenda/part-content.ts';
 import { hasOutcome } from './agenda/split-notes.ts';
 import { isDateLine } from './dates/read-dates.ts';
+import { isClockTable } from './outline/forms.ts';
 import { PEOPLE_ZONES } from './outline/label-lines.ts';
 import { type Placed, placedText } from './placed-part.ts';
 import { visibleLines } from './read-logistics.ts';
@@ -26,6 +27,28 @@ const LONGEST_ENTRY = 100_000;
 /** An action, a decision or a motion. */
 export function holdsOutcome(nodes: readonly HtmlNode[]): boolean {
   return hasOutcome(nodes) || linesOf(nodes).some((line) => readMotionText(line, line, () => false));
+}
+
+/** Details are plain lines, so a numbered list or a table of times goes into the overview, with the line that introduces it. */
+export function splitOverview(parts: readonly Placed[]): { overview: HtmlNode[]; rest: readonly Placed[] } {
+  const loose = parts.map(({ zone, part }) =>
+    zone === 'other' && !('isMetadata' in part) && !part.corrected ? part : null,
+  );
+  const isShaped = loose.map(
+    (part) =>
+      part !== null &&
+      (isClockTable(part) || bodyLines([part]).some(({ label }) => label)) &&
+      partText(part).length <= LONGEST_DETAILS &&
+      !holdsOutcome(contentOf(part)) &&
+      !linesOf(contentOf(part)).some((line) => isDialIn(line) || /https?:/.test(line)),
+  );
+  const taken = loose.map((part, i) =>
+    part && (isShaped[i] || (isShaped[i + 1] && /^[^\d]{2,200}:$/.test(partText(part)))) ? part : null,
+  );
+  const rest = parts.filter((_, i) => !taken[i]);
+  // Text that becomes an item stays together.
+  if (withNotesItem(rest, true, '') !== rest) return { overview: [], rest: parts };
+  return { overview: taken.flatMap((part) => (part ? contentOf(part) : [])), rest };
 }
 
 /** Makes an item "Notes" of the text outside all sections, unless it is short and the meeting has other items. */

@@ -16,7 +16,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
     'teilnehmer|teilnehmende|teilnehmerinnen|teilnehmerinnen und teilnehmer|teilnehmer und teilnehmerinnen|teilnehmerliste|asistentes|participantes|roll call|role call|late attendees|other participants|check-in|sign-in|rollcall|in attendance|required attendees|optional attendees',
   apologies:
     'entschuldigt|abwesend|abwesende|unentschuldigt|excuse|excusee|excuses|excusees|absents|absente|absentes|absents excuses|ausente|ausentes|excusados|disculpas|ausencias|ausencias justificadas',
-  invited: 'eingeladen|eingeladene|convoques|convocados',
+  invited: 'meeting invitees|eingeladen|eingeladene|convoques|convocados',
   guests: 'gast|gaste|invites|invitados|observers',
   chair:
     'leitung|versammlungsleitung|sitzungsleiter|versammlungsleiter|vorsitzende|sitzungsleitung|vorsitz|moderation|president de seance|presidence|preside|moderador|moderacion|animation|co-chairs|chairman|chairwoman|chairperson|in the chair|meeting chair',

@@ -5,6 +5,7 @@ import { wallTime } from '../../domain/calendar/zones.ts';
 import { BLANK_BLOCK, BLANK_RECORD } from '../../domain/fields/tables.ts';
 import type { BlockId, DayId, NewId } from '../../domain/ids.ts';
 import type { Day, MeetingRecord, RecordItem } from '../../domain/meeting.ts';
+import { asOverview } from '../../domain/overview.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import type { CalendarDate, Instant, TimeZone } from '../../domain/time.ts';
 import { calendarDate, findDates } from '../../grammar/dates.ts';
@@ -13,7 +14,10 @@ import { message } from '../../i18n/message.ts';
 import type { Correction } from '../corrections/corrections.ts';
 import { type DefaultTitles, ENGLISH_TITLES } from '../default-titles.ts';
 import { readAgendaLines } from '../paste/paste-lines.ts';
+import { compareFacts } from '../report/compare-facts.ts';
+import { compareItems, type ItemSource } from '../report/compare-items.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
+import { richDoc } from '../rich-text/rich-blocks.ts';
 import type { Page, PageTable } from '../tree/page.ts';
 import type { DayDraft } from './agenda/agenda-draft.ts';
 import { readAgenda } from './agenda/agenda-reader.ts';
@@ -34,8 +38,9 @@ import type { DateOrder } from './dates/date-order.ts';
 import { printedZone } from './dates/printed-zone.ts';
 import { datesOf, linesOfZone, readPageDates, readTimeZone } from './dates/read-dates.ts';
 import { reportDoubts } from './doubts.ts';
-import { restAsDetails, withNotesItem, withoutSubtitle } from './keep-rest.ts';
+import { restAsDetails, splitOverview, withNotesItem, withoutSubtitle } from './keep-rest.ts';
 import { fold } from './label-key.ts';
+import { openingTime } from './opening-time.ts';
 import { readOutcomes, withoutRepeats } from './outcomes/read-outcomes.ts';
 import { holdsTimetable, isTimeboxed } from './outline/section-kinds.ts';
 import { createPeopleBook, type PeopleBook } from './people/people-book.ts';
@@ -74,7 +79,9 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const { roles, keptDate, names = [] } = placed.corrected ?? {};
   const { parts: dated, stated } = statedDates(placed);
   const hasAgenda = dated.some((one) => one.zone === 'agenda' && (!('role' in one) || one.role === 'item'));
-  const parts = withNotesItem(dated, lines.length > 0 || hasAgenda, titles.notes);
+  const hasItems = lines.length > 0 || hasAgenda;
+  const { overview, rest } = hasItems ? splitOverview(dated) : { overview: [], rest: dated };
+  const parts = withNotesItem(rest, hasItems, titles.notes);
   const people = createPeopleBook(newId, report);
   readPeople(parts, people, report, names, roles);
   // Actions may name those whom the user has typed in. A repaired name is known already.
@@ -132,7 +139,8 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
       dates.opening ??
       (page.isOwn || page.isInvitation
         ? null
-        : statedStart(guess ? [guess, ...stated] : stated, firstDay, report)),
+        : (statedStart(guess ? [guess, ...stated] : stated, firstDay, report) ??
+          (isRecord ? openingTime(page) : null))),
     moderators: ofMeeting,
   });
   if (page.isOwn) for (const name of ofMeeting) people.name(name, 1, 'moderator');
@@ -179,6 +187,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
         importedAs: page.isInvitation ? 'invitation' : isRecord ? 'minutes' : 'agenda',
       }),
     },
+    ...asOverview(richDoc(overview, 1, { ...text, doubt: undefined, isAgenda: true })),
     logistics,
     people: page.isOwn ? withPrintedItems(people.finish(), drafts, planned) : people.finish(),
     days,
@@ -188,6 +197,17 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     next: next.map((meeting) => ({ ...meeting, title: meeting.title || titles.nextMeeting })),
   };
   reportDoubts(record, placed, { titles, doubt, isPast: from < today }, report);
+  if (page.isOwn || page.isInvitation) return record;
+  const settled = new Set(parts.flatMap(({ part }) => (part.corrected ? part.line : [])));
+  const source: ItemSource = {
+    headings: page.parts.filter((part) => part.kind === 'heading'),
+    isMinutes: isRecord,
+    isPerson: (name) => people.isKnown(people.fullName(name)),
+    isSettled: ({ line, title }) => settled.has(line) || title === titles.notes,
+  };
+  compareItems(drafts, planned, source, report);
+  const first = drafts.flatMap(({ blocks }) => blocks.flatMap((block) => block.items))[0];
+  compareFacts(record, placed, { firstItem: first?.line ?? 0, isMinutes: isRecord }, report);
   return record;
 }
 

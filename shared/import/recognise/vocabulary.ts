@@ -69,11 +69,21 @@ const HEADINGS = [
 /** What a section of a page is about. */
 export type Zone = (typeof HEADINGS)[number][0] | 'other';
 
+const COMING_PERIOD =
+  / (?:(?:for|before|until|by|fur|bis|pour|para) )?(?:(?:the|die|das|zu[mr]|l[ae]|el) )?(?:(?:next|this|coming|nachste[nrs]?|prochaine?|proxim[ao]) (?:week|month|meeting|time|sprint|woche|monat|sitzung|treffen|reunion|semana|mes)|(?:semaine|mois) prochaine?)$/;
+
 /** What a heading or label announces; `null` when it is no word of ours. */
 export function zoneOf(text: string): Zone | null {
-  const words = labelKey(text);
+  const key = labelKey(text);
+  const bare = key.replace(COMING_PERIOD, '');
+  // "Tasks for next week" are tasks.
+  const words = bare !== key && zoneOf(bare) === 'actions' ? labelKey(bare) : key;
   return HEADINGS.find(([, pattern]) => pattern.test(words))?.[0] ?? null;
 }
+
+/** Unlike "Schedule" or "Topics", this heading leaves no doubt about where the agenda is. */
+export const isAgendaHeading = (text: string): boolean =>
+  zoneOf(text) === 'agenda' && labelKey(text).includes('agenda');
 
 const COLUMNS = [
   ['day', /^days?$/],

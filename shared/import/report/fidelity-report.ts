@@ -76,6 +76,14 @@ export interface Reading {
   readonly as: string;
 }
 
+/** A line of the source, which the result is compared with. */
+export interface WrittenLine {
+  readonly line: number | null;
+  readonly text: string;
+  /** Its number, in a numbered list. */
+  readonly label?: string | undefined;
+}
+
 export interface FidelityCounts {
   readonly days: number;
   readonly blocks: number;

@@ -71,8 +71,9 @@ export function actionNode(
   const notes = parts.notes.map(({ from, to }) => sliceInline(line, from, to));
   const { status, deferredTo } = statusOf(done || parts.progress.status === 'done', notes, line, at, context);
   if (assignees.length === 0) {
-    const key = mayNameOwner(text, isKnown) ? 'import.finding.unreadAssignee' : 'import.finding.noAssignee';
-    report.find('action', at, text, { key });
+    const task = text.replace(/^— /, '');
+    const key = mayNameOwner(task, isKnown) ? 'import.finding.unreadAssignee' : 'import.finding.noAssignee';
+    report.find('action', at, task, { key });
   }
   const second = [...text.matchAll(NEXT_TASK)].find(
     ({ index, 1: name = '' }) =>

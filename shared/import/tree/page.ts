@@ -3,7 +3,7 @@
 
 import type { AttachmentId } from '../../domain/ids.ts';
 import { placeCells } from '../../text/table-cells.ts';
-import type { Finding } from '../report/fidelity-report.ts';
+import type { Finding, WrittenLine } from '../report/fidelity-report.ts';
 import type { Corrected } from './corrected.ts';
 import { runsOf } from './hoist.ts';
 import { contains, headingLevel, isBlank, isBlock, isElement, isList, textOf } from './html-text.ts';
@@ -19,6 +19,8 @@ export interface Page {
   readonly repeat?: string;
   /** The text itself, where its indentation may mean something. */
   readonly source?: string;
+  /** The file's words, taken apart from its reader, for checking the result. Without them, those of `parts` count. */
+  readonly written?: readonly WrittenLine[];
   /** Set where the format says that the meeting is still to be held: an invitation. */
   readonly isInvitation?: boolean;
   /** Set where the format says how long the meeting takes. */

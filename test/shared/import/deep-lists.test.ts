@@ -36,7 +36,10 @@ describe('bullets in bullets', () => {
       const read = JSON.stringify(open(page(count)));
       for (let level = 0; level < count; level += 1) expect(read).toContain(`line${level}.`);
     }
-    expect(open(page(200))).toMatchObject({ ok: false, error: { message: expect.stringMatching(/nested/) } });
+    expect(open(page(200))).toMatchObject({
+      ok: false,
+      error: { message: expect.stringMatching(/256 levels/) },
+    });
   });
 
   test('come back from our own Markdown', () => {

@@ -9,7 +9,7 @@ import type { TypedWords } from '../corrections.ts';
 import type { CorrectedLine } from '../line-roles.ts';
 import { targetAt } from './places.ts';
 
-const ANSWERED = /\.(?:oddTopic|motionWording|cutShort|runsOn)$/;
+const ANSWERED = /\.(?:oddTopic|motionWording|cutShort|runsOn|\w+InTitle)$/;
 
 /** `null` where other corrections have changed its place. */
 export function withWords(

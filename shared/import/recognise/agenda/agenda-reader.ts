@@ -40,6 +40,7 @@ export interface AgendaReaderContext {
 
 /** Longer text above an item is no introduction to it, but an item of its own. */
 const LONGEST_INTRO = 600;
+const ITEM_LABEL = /^(?:(?:re|ad|zu) )?(?:(?:agenda )?item|top|point|punto) ?(\d\d?)(?: ?[:–—)]|\.? -|\. )/i;
 const PRINTED_NUMBER = /^(\d+(?:\.\d+)*[a-z]?)\.? /;
 
 export function readAgenda(
@@ -62,6 +63,8 @@ export function readAgenda(
   const rows = new Map<string, ItemDraft>();
   /** Topics of the notes that the agenda does not list, since the last one that it does. */
   const unlisted: ItemDraft[] = [];
+  /** The texts of the listed items by their numbers, for paragraphs that name one. */
+  const numbered = new Map<number, HtmlNode[]>();
   /** The text of the item that a heading opened; it takes everything up to the next heading. */
   let open: HtmlNode[] | null = null;
   /** The text of the last list entry; it takes the prose that follows. */
@@ -211,7 +214,15 @@ export function readAgenda(
   }
 
   function keep(nodes: readonly HtmlNode[], fallback: HtmlNode[] | null = null): void {
-    for (const node of nodes) (open ?? last ?? fallback ?? intro).push(node);
+    for (const node of nodes) {
+      const lines = !open && numbered.size > 0 && isElement(node, 'p') ? linesWithin([node], node.line) : [];
+      const named = lines.map(({ nodes }) => numbered.get(Number(ITEM_LABEL.exec(textOf(nodes))?.[1])));
+      const pieces = named.some(Boolean) ? joinLines(lines) : [node];
+      pieces.forEach((piece, i) => {
+        last = named[i] ?? last;
+        (open ?? last ?? fallback ?? intro).push(piece);
+      });
+    }
   }
 
   function isText(nodes: readonly HtmlNode[]): boolean {
@@ -272,6 +283,8 @@ export function readAgenda(
     else if (kind === 'item') {
       const text = topic(first.nodes, line, false);
       for (const node of rest) text.push(node);
+      const number = Number(/^\d\d?(?=[.)]?(?: |$))/.exec(entry.label || first.text)?.[0]);
+      if (number) numbered.set(number, text);
       last = entry.listed || /\d/.test(first.text) ? text : null;
     }
     return kind !== 'prose';

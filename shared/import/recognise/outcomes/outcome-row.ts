@@ -55,9 +55,11 @@ export function outcomeRow(
   const owners = isAction && names.every(isPersonal) ? `@${names.join(', @')}` : cell(who);
   const words = row.cells[text]?.nodes ?? [];
   const hasMark = markerOf(cell(text)) !== null || words.some((node) => isElement(node, 'input'));
+  // Beside an empty owner, a name counts only as the subject of the task. An opening dash stands for nobody.
+  const isUnowned = isAction && who >= 0 && !hasMark && !TASK.test(cell(text)) && !/^@|^$/.test(cell(text));
   const nodes = [
     textNode(hasMark ? '' : isAction ? `${isDone ? DONE_MARK : OPEN_MARK} ` : IMPLIED_DECISION),
-    textNode(cell(who) && `${owners} — `),
+    textNode(cell(who) ? `${owners} — ` : isUnowned ? '— ' : ''),
     ...linesWithin(words, row.line).flatMap(({ nodes }, i) => (i === 0 ? nodes : [textNode(' '), ...nodes])),
     textNode(cell(due) && ` (due ${cell(due)})`),
     textNode(remarks && (cell(text) && (isAction ? REMARKS : ' — ')) + remarks),

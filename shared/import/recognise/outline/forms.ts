@@ -51,6 +51,17 @@ function pairsOf(row: PageRow): [PageCell, PageCell][] {
   return pairs.length * 2 === cells.length ? pairs : fieldsOf(row);
 }
 
+/** Whether it only tells one time in several places: its columns are a time, a place or zone, and perhaps a day. */
+export function isClockTable(part: PagePart): boolean {
+  const heads =
+    part.kind === 'table' && part.rows[0] ? filledCells(part.rows[0]).map(({ text }) => text) : [];
+  const isPlace = (text: string): boolean =>
+    /^(?:place|time-zone)$/.test(zoneOf(text) ?? '') || /^city$/i.test(text);
+  const isWhen = (text: string): boolean =>
+    /^(?:time|end|day|date)$/.test(columnOf(text.replace(/^local /i, '')) ?? '');
+  return heads.some(isPlace) && heads.some(isWhen) && heads.every((text) => isPlace(text) || isWhen(text));
+}
+
 export function unfoldForms(parts: readonly PagePart[]): PagePart[] {
   return parts.flatMap((part, index) => (part.kind === 'table' ? unfold(part, index) : [part]));
 }
@@ -139,6 +150,8 @@ function rowParts(row: PageRow): PagePart[] {
     ];
   return fields.flatMap(([label, value]): PagePart[] => {
     const zone = TOPIC.test(asLabel(label)) ? null : zoneOf(label.text);
+    // Details have labels of their own, each in its line.
+    if (zone === 'logistics') return [textPart(asLabel(label), line, label.nodes), ...cellParts(value)];
     if (zone !== null && zone !== 'minutes')
       return [{ kind: 'table', line, rows: [{ line, cells: [label, value] }] }];
     const { first, rest } = firstLine(value.nodes);

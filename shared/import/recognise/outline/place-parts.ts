@@ -22,8 +22,9 @@ import { readDayLabel } from '../dates/day-label.ts';
 import { isDateLine } from '../dates/read-dates.ts';
 import { markOutcomes, markSubPoints } from '../outcomes/read-outcomes.ts';
 import { type AgendaRole, type Placed, placedText } from '../placed-part.ts';
-import { moderatorLabel, type Zone, zoneOf } from '../vocabulary.ts';
+import { isAgendaHeading, moderatorLabel, type Zone, zoneOf } from '../vocabulary.ts';
 import { footerStart } from './footer.ts';
+import { isClockTable } from './forms.ts';
 import { labelOf, PEOPLE_ZONES, placeLabelled } from './label-lines.ts';
 import { holdsTimetable, isBlockSection, isOutline, isTimeboxed, zoneOfSection } from './section-kinds.ts';
 
@@ -56,11 +57,13 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft, isOw
 
   header(root.body);
   for (const child of root.children) visit(child, { zone: 'other', inBlock: false });
-  return placed.map((one) =>
-    isOwn || 'role' in one || one.zone !== 'agenda' || one.part.kind !== 'text'
-      ? one
-      : { ...one, part: markSubPoints(one.part, 1) },
-  );
+  const agenda = placed.findIndex((one) => 'role' in one && isAgendaHeading(one.part.text));
+  return placed.map((one, i) => {
+    if (isOwn || 'role' in one || one.zone !== 'agenda') return one;
+    if (one.part.kind === 'text') return { ...one, part: markSubPoints(one.part, 1) };
+    // Above the agenda, times and places say when the meeting is. Alone, they may be the stops of a tour.
+    return i < agenda && isClockTable(one.part) ? { ...one, zone: 'other' } : one;
+  });
 
   function put(body: readonly BodyPart[], zone: Zone, under: string, accepts: (zone: Zone) => boolean): void {
     for (const part of placeLabelled(body, { zone, under, report, accepts })) placed.push(part);
