@@ -125,12 +125,22 @@ function unreadAnswers(doc: Y.Doc, given: readonly Answer[]): readonly Answer[] 
   });
 }
 
+/** The late lines without an answer, so that a copy can count them. */
+function openLateLines(doc: Y.Doc, given: readonly Answer[]): readonly Answer[] {
+  return allTexts(doc)
+    .flatMap(({ text }) =>
+      [...withheldLines(text).keys()].map((at) => textOf(layoutOf(text).lines[at]?.spans ?? [])),
+    )
+    .filter((line) => !given.some((each) => each.kind === 'late' && each.line === line))
+    .map((line) => ({ kind: 'late', line, print: false, isOpen: true }));
+}
+
 const rangeOf = ({ line, range }: Pick<Answer, 'line' | 'range'>): Range => range ?? [0, line.length];
 
 /** As a part of `record`, and only for the lines that it has. */
 export function readAnswers(doc: Y.Doc, record: MeetingRecord): Pick<MeetingRecord, 'answers'> {
   const given = readEntries(doc).map(([, answer]) => answer);
-  const answers = [...given, ...unreadAnswers(doc, given)];
+  const answers = [...given, ...unreadAnswers(doc, given), ...openLateLines(doc, given)];
   const lines = new Set(
     answers.length > 0 ? linesIn(record).flatMap(({ text }) => [text, ...text.split('\n')]) : [],
   );

@@ -153,6 +153,9 @@ export function redact(meeting: MeetingRecord, chosen: PublishOptions): Copy {
       .filter((line) => line.root !== 'logistics' && !isLinkTarget(line))
       .reduce((sum, { text }) => sum + (screened.losses.get(text) ?? 0), 0) +
     countLateLines(own, options) +
+    (predates('doubts', meeting.asVersion) ? [] : (meeting.asVersion?.moved ?? [])).filter(
+      ({ print }) => !print,
+    ).length +
     Number(withoutInvites(typed) !== typed);
   const shown = filesInTexts(record);
   const { actions, decisions, motions, remarks } = collectRegisters(whole);
@@ -246,7 +249,7 @@ export function doubtsIn(meeting: MeetingRecord, options: PublishOptions): reado
   ];
 }
 
-/** The late lines with the answer Leave out. A record has them under a confidential item, so they leave no gap. */
+/** The late lines that are not printed. A record has them under a confidential item, so they leave no gap. */
 function countLateLines(own: MeetingRecord, options: PublishOptions): number {
   const late = new Set(
     own.answers?.flatMap(({ kind, line, print }) => (kind === 'late' && !print ? line : [])),

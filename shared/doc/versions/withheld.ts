@@ -9,9 +9,11 @@ import { createFinder, movedPassages } from '../../domain/versions/moved.ts';
 import { passagesIn } from '../../domain/versions/passages.ts';
 import { readRichText } from '../../text/crdt/read/read-rich-text.ts';
 import { findSecrets } from '../confidential.ts';
+import { PURGE } from '../origins.ts';
 import { withListedFiles } from '../pasted-files.ts';
 import { readMeeting } from '../read-meeting.ts';
 import { readRows } from '../rows.ts';
+import { entityOf } from '../schema.ts';
 import { allTexts } from '../texts.ts';
 
 const ROOTS = ['items', 'proposals', 'attachments'] as const;
@@ -54,6 +56,22 @@ function everTyped(text: Y.XmlFragment): readonly string[] {
       .map(({ insert }: { insert: unknown }) => (typeof insert === 'string' ? insert : ' '))
       .join('');
   return text.toArray().flatMap((strand) => (strand instanceof Y.Text ? lettersOf(strand) : []));
+}
+
+/** Stores in each version of a meeting the places of the lines that have left it, and now stand in its closed `session`. */
+export function withholdClosedLines(doc: Y.Doc, session: Y.Doc): void {
+  const { publications } = readMeeting(doc);
+  if (publications.length === 0) return;
+  const isOpen = createFinder(shownPassages(doc));
+  const isClosed = createFinder(passagesWith(session, null, shownIds(session)));
+  for (const publication of publications) {
+    const [frozen, known] = [thaw(publication), publication.withheld ?? []];
+    const places = (frozen ? placesOf(frozen) : []).flatMap(([place, words]) =>
+      isClosed(words) && !isOpen(words) && !known.includes(place) ? place : [],
+    );
+    const entity = places.length > 0 ? entityOf(doc, 'publications', publication.id) : null;
+    if (entity) doc.transact(() => entity.set('withheld', [...known, ...places].sort()), PURGE);
+  }
 }
 
 export function withWithheld(doc: Y.Doc, publications: readonly Publication[]): readonly Publication[] {

@@ -12,6 +12,7 @@ import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { readRecord, writeWithAnswers } from '../../../shared/doc/record.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { itemText, writeRichText } from '../../../shared/doc/texts.ts';
+import { withholdClosedLines } from '../../../shared/doc/versions/withheld.ts';
 import { linesIn } from '../../../shared/domain/doubts/lines.ts';
 import { disclosureTest } from '../../../shared/domain/files/confidential-quotes.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
@@ -261,6 +262,16 @@ describe('a published version', () => {
     expect(wordsOf(versionOf(readRecord(held)))).toContain(SHED);
     answerVersion(held, false);
     expect(wordsOf(versionOf(readRecord(held)))).not.toContain('4471');
+  });
+
+  test('asks about a line that has moved into a closed session, and counts it, but not about a reworded one', () => {
+    const held = docOf(minuted(para('The saw was repaired.'), para('We buy a van.')));
+    publish(held);
+    writeRichText(minutesOf(held), doc(para('A vehicle is purchased.')));
+    withholdClosedLines(held, docOf(minuted(para('Pay was discussed. The saw was repaired.'))));
+    const version = versionOf(readRecord(held));
+    expect(doubtsIn(version, MINUTES)).toMatchObject([{ kind: 'moved', line: 'The saw was repaired.' }]);
+    expect([wordsOf(version).includes('saw'), redact(version, MINUTES).passagesLeftOut]).toEqual([false, 1]);
   });
 
   test('asks about a line that may have moved, and Print restores it', () => {

@@ -5,6 +5,7 @@ import { useStore } from 'zustand';
 import { errorText, t } from '../../../../shared/i18n/translate.ts';
 import { ASSIGNED, watchAssignees } from '../../../session/closed/assignees.ts';
 import type { Candidate } from '../../../session/closed/closed-types.ts';
+import { watchMovedLines } from '../../../session/closed/moved-from-versions.ts';
 import { useSetting } from '../../../session/library/use-setting.ts';
 import { keepApproved } from '../../../session/meeting/closed/keep-approved.ts';
 import { orThrow } from '../../../session/meeting/closed/or-throw.ts';
@@ -18,7 +19,9 @@ import { Notice } from '../../../ui/notices/notice.tsx';
 import { useToasts } from '../../../ui/overlays/toast.tsx';
 import { readerList } from './reader-words.ts';
 
-function AssigneeWarning({ session }: { readonly session: OpenMeeting }): null {
+function SessionWatch({ session }: { readonly session: OpenMeeting }): null {
+  const [{ doc }, readOnly] = [useOpenMeeting(), useReadOnly()];
+  useEffect(() => (readOnly ? undefined : watchMovedLines(doc, session.doc)), [doc, session, readOnly]);
   const [{ library }, { show, drop }] = [useServices(), useToasts()];
   useEffect(() => watchAssignees(library, session, show), [library, session, show]);
   // The next meeting may be on a shared screen.
@@ -62,7 +65,7 @@ export function ClosedNotices(): ReactNode {
   return (
     <>
       {items.flatMap(ownSessions).map((session) => (
-        <AssigneeWarning key={session.id} session={session.open} />
+        <SessionWatch key={session.id} session={session.open} />
       ))}
       {exposed && (
         <Notice kind="exposed">

@@ -113,10 +113,11 @@ test.each([true, false])(
   },
 );
 
-test('minutes count the late lines that were left out', () => {
+test('minutes count the late lines that they lack, answered or not', () => {
   const { ana, gus, sync } = board();
   gus.write(NEWS, para('Fete.'), para('Keys.'));
   sync();
+  expect(ana.print()).toContain('2 passages');
   for (const doubt of lateDoubts(ana.doc)) answerDoubt(ana.doc, doubt, false);
   expect(ana.print()).toContain('2 passages');
   keepLineHere(ana.text(NEWS), 1);
