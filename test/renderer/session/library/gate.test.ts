@@ -118,7 +118,7 @@ test.each(['has no days yet', 'has arrived since the lists were read'])(
 const CALLERS: Readonly<Record<Exception, readonly string[]>> = {
   erasure: ['erase-meeting.ts'],
   closing: ['holder.ts'],
-  publishing: ['approval-panel.tsx', 'fix-numbers.ts'],
+  publishing: ['approval-panel.tsx', 'fix-numbers.ts', 'use-doubts.ts'],
   lateWords: ['merge-bundle.ts'],
   approval: ['approval-panel.tsx'],
   rewording: ['use-editing.ts'],
