@@ -74,25 +74,32 @@ export function eraseMoved({ newId, now }: ClosedServices, doc: Y.Doc, covered: 
   eraseMovedText(doc, now(), covered);
 }
 
-/** `onBlanked` runs in the same task as the blanking. */
+interface Moving {
+  /** Ends the move. The words may be those that a reopening has just returned, and the next visit decides. */
+  isCalledOff?(doc: Y.Doc): boolean;
+  /** Runs in the same task as the blanking. */
+  onBlanked?(doc: Y.Doc): void;
+}
+
 export async function moveIn(
   services: ClosedServices,
   open: Holder,
   { session, item, parent }: Session,
   covered: readonly ItemId[],
-  onBlanked?: (doc: Y.Doc) => void,
+  { isCalledOff, onBlanked }: Moving = {},
 ): Promise<void> {
   const key = NOTE.moved(item);
   let earlier: Words | undefined;
   for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
-    const { all, note, hasTraces, isOlder, sources } = await open.read((doc) => {
+    const { all, note, hasTraces, isOlder, sources, isOff } = await open.read((doc) => {
       const noted = closedNotesOf(doc).get(key);
       const isFirst = noted === undefined && hadWords(doc, covered);
       const isStale = noted === ERASING || hasCoveredTitle(doc, covered);
       const isOlder = hasOwnMinutes(doc, covered);
       const [all, sources] = [readWords(doc, covered), readSources(doc, covered)];
-      return { all, sources, note: noted, hasTraces: isFirst || isStale, isOlder };
+      return { all, sources, note: noted, hasTraces: isFirst || isStale, isOlder, isOff: isCalledOff?.(doc) };
     });
+    if (isOff) return;
     const missing = await copyFiles(services, all.attachments, open.id, session);
     if (missing.length > 0)
       await updateMemory(services.library, open.id, ({ wantedFiles }) => ({
@@ -110,7 +117,7 @@ export async function moveIn(
     let isMoved = false;
     await open.edit((doc) => {
       const left = (): string => digestOf(without(readWords(doc, covered), missing));
-      if (left() !== digestOf(words)) return;
+      if (left() !== digestOf(words) || isCalledOff?.(doc)) return;
       const [notes, erases] = [closedNotesOf(doc), hasTraces || hasWords(words)];
       const writers =
         isFirst && !parent ? [] : [...writersOfWords(doc, words), ...writersOfStrays(doc, covered)];

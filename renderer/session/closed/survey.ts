@@ -48,6 +48,8 @@ export interface Survey {
   readonly lost: readonly string[];
   readonly circle: Circle;
   readonly accepted: readonly Signed[];
+  /** The entries that the document had, refused ones too. */
+  readonly offered: readonly Signed[];
   /** The closed sessions of this meeting, reopened ones included. */
   readonly sessions: readonly Session[];
   readonly meeting: Meeting;
@@ -112,7 +114,7 @@ export async function survey(services: ClosedServices, holder: Holder): Promise<
     series: seriesId ? sessionsIn(await library.settings.get(`closed.entries.${seriesId}`)) : [],
   };
   return {
-    ...{ services, holder, memory, keys, lost, accepted, mayEdit: await holder.mayEdit() },
+    ...{ services, holder, memory, keys, lost, accepted, offered, mayEdit: await holder.mayEdit() },
     under: memory.room ? roomOf(memory.room.invite) : '',
     circle: { members: [self, ...listed.filter(({ key }) => !own.includes(key))], own, guests },
     sessions: known.own.filter(({ open }) => open === id),
@@ -130,6 +132,12 @@ export function isReader({ circle }: Pick<Survey, 'circle'>, { readers }: Sessio
 /** The key with which the user may add to a session. */
 export function signerFor({ keys, mayEdit }: Survey, { readers }: Session): DeviceKey | undefined {
   return keys.find((key) => mayEdit && readers.some(({ id, role }) => id === key.id && role === 'edit'));
+}
+
+/** Whether the document has received an entry of the session since the survey. It may be the one that reopens it. */
+export function isOutdated({ accepted, offered }: Survey, doc: Y.Doc, { session }: Session): boolean {
+  const seen = new Set([...accepted, ...offered].map(([signature]) => signature));
+  return readSigned(doc).some(([signature, json]) => !seen.has(signature) && json.includes(session));
 }
 
 /** Puts into the document the entries that it lacks, as after somebody has deleted or overwritten one. */

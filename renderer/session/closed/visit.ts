@@ -22,7 +22,7 @@ import { keepFrame } from './frame.ts';
 import { type ClosedServices, type Holder, storedHolder } from './holder.ts';
 import { moveIn, moveOut } from './move.ts';
 import { clearUntouched, inherit, isDueInSeries, takeTitle } from './standing.ts';
-import { isReader, putEntries, type Survey, signerFor, survey } from './survey.ts';
+import { isOutdated, isReader, putEntries, type Survey, signerFor, survey } from './survey.ts';
 
 /** An entry can make another one due, as when a lost key has signed for its successor. */
 const MAX_ENTRIES = 50;
@@ -83,13 +83,16 @@ async function markItems({ holder, accepted, sessions, closings, meeting }: Surv
 }
 
 /** The entries leave together with the blanking: no other reader moves the same words meanwhile, and nobody types into the gap. */
-async function moveWordsIn(state: Survey, closings: Survey['closings']): Promise<void> {
+export async function moveWordsIn(state: Survey, closings: Survey['closings']): Promise<void> {
   for (const { item, sessions, covered } of closings) {
     const session = sessions.find((each) => signerFor(state, each));
     if (session)
-      await moveIn(state.services, state.holder, session, covered, (doc) => {
-        putEntries(doc, state.accepted);
-        setReaders(doc, item, 'ticked');
+      await moveIn(state.services, state.holder, session, covered, {
+        isCalledOff: (doc) => isOutdated(state, doc, session),
+        onBlanked: (doc) => {
+          putEntries(doc, state.accepted);
+          setReaders(doc, item, 'ticked');
+        },
       });
   }
 }

@@ -1,5 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
 import { documentsOf } from '../../../../renderer/session/access/series-sharing.ts';
+import { storedHolder } from '../../../../renderer/session/closed/holder.ts';
+import { survey } from '../../../../renderer/session/closed/survey.ts';
+import { moveWordsIn } from '../../../../renderer/session/closed/visit.ts';
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
 import { ownNotesOf } from '../../../../renderer/session/meeting/closed/own-notes.ts';
 import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
@@ -64,6 +67,19 @@ test('what a reader writes offline after the reopening is shown to the readers a
     'zqMinutes zqLate',
     'zqOffline',
   ]);
+});
+
+test('a reader’s device that has not yet taken in the reopening leaves the returned words in the item', async () => {
+  const { id, open, others } = await startBoard(['Ben']);
+  const [ben] = others;
+  note(await closeFor(open, ['Ben']), 'zqMinutes');
+  const his = await ben.open(id);
+  await sessionOf(his);
+  const before = await survey(ben.services, storedHolder(ben.services, id));
+  await done(open.closed.reopen(PAY));
+  await eventually(() => storedIn(his)).toEqual(['zqMinutes', 'zqTitle']);
+  await moveWordsIn(before, before.closings);
+  expect(shownIn(his)).toEqual(['zqMinutes', 'zqTitle']);
 });
 
 test('notes that are typed while a session opens go into it once the caret has left them, and never into the open meeting', async () => {
