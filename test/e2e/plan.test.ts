@@ -144,7 +144,10 @@ test('a past meeting opens on its notes, is renamed in the top bar, and has its 
   await page.getByRole('heading', { level: 1, name: 'Leads', exact: true }).waitFor();
 
   await page.getByRole('radio', { name: /^Thu/ }).click();
-  await page.getByRole('link', { name: /Plans for the next quarter/ }).click();
+  await page
+    .getByRole('navigation', { name: 'Agenda' })
+    .getByRole('link', { name: /Plans for the next quarter/ })
+    .click();
   await page.getByRole('button', { name: 'Turn this list into a round' }).click();
   await page.getByRole('checkbox', { name: /^Houses/ }).press('Space');
   await page.getByRole('button', { name: 'Add 3 slots' }).click();
