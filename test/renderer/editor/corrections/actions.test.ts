@@ -243,7 +243,7 @@ describe.each([
     const c = new Peer(a.saved, 3);
     set(a, DUE);
     sync(a, b);
-    b.before('call').press('Backspace');
+    b.before('call').press('Ctrl-Shift-a');
     expect(meet(a, b)).toEqual(['call the bank']);
     sync(b, c);
     c.before('call').press('Ctrl-Shift-d');

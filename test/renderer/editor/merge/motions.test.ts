@@ -117,11 +117,15 @@ const DETAILS: Readonly<Record<string, Act>> = {
     view.dispatch(amend(state.tr, present(motionsOf(state.doc)[0]).motion.pos, 'other')),
   'typed amendment': (peer) => peer.before('after').type('Amendment: '),
 };
+function plain(peer: Peer, words: string): Peer {
+  peer.before(words).editor.commands.convertLine('motion');
+  return peer;
+}
 const ENDS: Readonly<Record<string, Act>> = {
-  'made plain text': (peer) => peer.before('Buy').press('Backspace'),
+  'made plain text': (peer) => plain(peer, 'Buy'),
   'made a decision': (peer) => peer.after('Buy').editor.commands.convertLine('decision'),
   'made an action': (peer) => peer.after('Buy').editor.commands.convertLine('actionItem'),
-  'joined to the line above': (peer) => peer.before('Buy').press('Backspace', 'Backspace'),
+  'joined to the line above': (peer) => plain(peer, 'Buy').press('Backspace'),
   deleted: (peer) => deleteLines(peer.after('van').editor),
   'deleted key by key': (peer) => peer.select('Buy a van').press('Backspace', 'Backspace', 'Backspace'),
   'deleted and purged': (peer) => {
@@ -191,7 +195,7 @@ describe('the wording and reason of a vote', () => {
   const text = (bytes: Uint8Array | null): string => new TextDecoder().decode(present(bytes));
   const GONE: Readonly<Record<string, Act>> = {
     deleted: (peer) => deleteLines(peer.after('SECRET').editor),
-    converted: (peer) => peer.select('TOP SECRET').press('Backspace').before('Pay').press('Backspace'),
+    converted: (peer) => plain(peer.select('TOP SECRET').press('Backspace'), 'Pay'),
     corrected: (peer) => {
       peer.select('TOP SECRET').press('Backspace');
       set(peer, 'result', { ...motions(peer)[0]?.attrs.result, wording: 'Pay', reason: '' });
