@@ -13,6 +13,13 @@ export type CropOf = (width: number, height: number) => Crop | null;
 
 const SCREEN_DPI = 96;
 
+/** LibreOffice crops some pictures before it mirrors them, and others after. Then only a crop that is alike on both sides is certain. */
+export function unlessMirrored(crop: Crop, isAcross: boolean, isDown: boolean): Crop | null {
+  const [left, top, right, bottom] = crop;
+  const differ = (one: number, other: number): boolean => Math.abs(one - other) > 0.002;
+  return (isAcross && differ(left, right)) || (isDown && differ(top, bottom)) ? null : crop;
+}
+
 /** `null` where it is not certain which part shows. Rejects if the picture is damaged. */
 export async function cropPicture(
   file: Uint8Array,

@@ -12,12 +12,13 @@ export type PropertiesOf = (style: string | undefined, kind?: RegExp) => HtmlEle
 const BOX_PROPERTIES =
   /^(?:style|loext):(?:paragraph|graphic|section|table|table-row|table-cell)-properties$/;
 
-/** What is taken out goes into `unseen`. `paper` is the colour behind `nodes`. */
+/** What is taken out goes into `unseen`. `page` is the colour of the pages, and `paper` the one behind `nodes`. */
 export function asShown(
   nodes: readonly HtmlNode[],
   propertiesOf: PropertiesOf,
   unseen: Unseen[],
-  paper: Color,
+  page: Color,
+  paper: Color = page,
   look: HtmlElement['attrs'] = {},
 ): HtmlNode[] {
   return nodes.flatMap((node): HtmlNode[] => {
@@ -37,11 +38,11 @@ export function asShown(
     }
     const style = node.attrs['text:style-name'] ?? node.attrs['table:style-name'];
     // A frame or shape may lie on anything, and a note is printed elsewhere.
-    if (/^draw:(?!a$)|^text:note$/.test(node.tag))
-      return [{ ...node, children: asShown(node.children, propertiesOf, unseen, null, withoutColors(look)) }];
-    const behind = backgroundOf(propertiesOf(style, BOX_PROPERTIES), paper);
-    const own = { ...look, ...propertiesOf(style) };
-    return [{ ...node, children: asShown(node.children, propertiesOf, unseen, behind, own) }];
+    const isApart = /^draw:(?!a$)|^text:note$/.test(node.tag);
+    const elsewhere = node.tag === 'text:note' ? page : null;
+    const behind = isApart ? elsewhere : backgroundOf(propertiesOf(style, BOX_PROPERTIES), paper);
+    const own = isApart ? withoutColors(look) : { ...look, ...propertiesOf(style) };
+    return [{ ...node, children: asShown(node.children, propertiesOf, unseen, page, behind, own) }];
   });
 }
 

@@ -100,7 +100,11 @@ function lineageIn(styles: Styles, name: string | undefined, depth = 0): HtmlEle
 function propertiesOf(look: readonly HtmlElement[], kind = /^style:text-properties$/): HtmlElement['attrs'] {
   const all = look.flatMap(({ children }) => findAll(children, kind));
   const pictures = all.flatMap(({ children }) => findAll(children, /^style:background-image$/));
-  return [...all, ...pictures].reduce((won, { attrs }) => Object.assign({}, attrs, won), {});
+  return [...all, ...pictures].reduce((won, { attrs }) => {
+    // A colour replaces the automatic one of the styles around it.
+    const chosen = attrs['fo:color'] && { 'style:use-window-font-color': 'false' };
+    return Object.assign({}, chosen, attrs, won);
+  }, {});
 }
 
 /** `onPicture` gets the attributes of each `<img>`, to add to. */

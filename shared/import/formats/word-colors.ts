@@ -2,6 +2,7 @@
 
 import { strFromU8 } from 'fflate';
 import { BANNER_WIDTH, BLACK, type Color, hexColor, isBlack, isInvisibleOn, WHITE } from '../tree/ink.ts';
+import { inches } from './lengths.ts';
 import { elementsBy, readValue } from './word-numbers.ts';
 
 export interface Colors {
@@ -13,6 +14,8 @@ export interface Colors {
   readonly shading?: Color | undefined;
   /** An outline or a shadow shows the letters in any colour. */
   readonly hasEffect?: boolean;
+  /** The letters have no fill, or a wholly transparent one. */
+  readonly isClear?: boolean;
 }
 
 export interface WordColors {
@@ -33,6 +36,7 @@ const THEME_NAMES: Readonly<Record<string, string>> = {
 };
 const EFFECT =
   /<w:(?:outline|shadow|emboss|imprint)(?: w:val="(?:1|true|on)")? ?\/>|<w14:(?:glow|shadow|gradFill)\b|<w14:textOutline\b[^<>]*>\s*<w14:solidFill/;
+const CLEAR = /<w14:noFill\b|<w14:alpha w14:val="100000"/;
 const DEEPEST_STYLE = 10;
 
 const tagOf = (xml: string, tag: string): string | undefined =>
@@ -40,9 +44,10 @@ const tagOf = (xml: string, tag: string): string | undefined =>
 const attribute = (tag: string, name: string): string | undefined =>
   new RegExp(`\\sw:${name}="([^"]*)"`).exec(tag)?.[1];
 
-export function isUnreadable({ ink, paper, highlight, shading, hasEffect }: Colors): boolean {
+export function isUnreadable({ ink, paper, highlight, shading, hasEffect, isClear }: Colors): boolean {
   const behind = shading === undefined ? paper : shading;
   if (hasEffect) return false;
+  if (isClear) return true;
   if (ink !== 'auto') return isInvisibleOn(ink, highlight ?? behind);
   // Google Docs and LibreOffice save a black highlighter as the run's shading.
   const marker = highlight ?? (isBlack(shading ?? null) ? BLACK : null);
@@ -82,8 +87,10 @@ export function readColors(parts: ReadonlyMap<string, Uint8Array>): WordColors {
   const ofRun = (properties: string): Partial<Colors> => {
     const [color, shading] = [tagOf(properties, 'color'), tagOf(properties, 'shd')];
     const highlight = readValue(properties, 'highlight');
+    const fill = properties.split('<w14:textFill', 2)[1]?.split('</w14:textFill>', 1)[0];
     return {
       ...(color && { ink: colorOf(color, 'val', 'themeColor') ?? 'auto' }),
+      ...((color || fill) && { isClear: CLEAR.test(fill ?? '') }),
       ...(shading && { shading: shadingOf(shading) }),
       ...(highlight && { highlight: hexColor(HIGHLIGHTS[highlight]) ?? undefined }),
       ...(EFFECT.test(properties) && { hasEffect: true }),
@@ -141,9 +148,23 @@ function hasBackdrop(xml: string): boolean {
     !/<wp:wrap(?:Square|Tight|TopAndBottom)|PowerPlusWaterMark/.test(drawing) &&
     Number(/<wp:extent cx="(\d+)/.exec(drawing)?.[1]) / 12_700 >= BANNER_WIDTH;
   const drawings = xml.split('<wp:anchor').slice(1);
-  const shapes = xml.match(/<v:(?:shape|rect|roundrect|group|background)\b[^<>]*/g) ?? [];
+  const shapes = xml.split(/(?=<v:(?:shape|rect|roundrect|group|background)\b)/).slice(1);
   return (
     drawings.some((drawing) => isBanner(drawing.split('<a:graphic', 1)[0] ?? '')) ||
-    shapes.some((tag) => /^<v:background|z-index:-/.test(tag) && !tag.includes('PowerPlusWaterMark'))
+    shapes.some(isOldBackdrop)
+  );
+}
+
+/** The same for a shape in the older VML, from its start tag on. */
+function isOldBackdrop(xml: string): boolean {
+  const tag = xml.split('>', 1)[0] ?? '';
+  if (tag.startsWith('<v:background')) return true;
+  const width = /[";\s]width:\s*([^;"]*)/.exec(tag)?.[1];
+  const own = xml.split(/<\/w:(?:pict|object)>/, 1)[0] ?? '';
+  return (
+    tag.includes('z-index:-') &&
+    !tag.includes('PowerPlusWaterMark') &&
+    !/<w10:wrap\b[^<>]*\stype="(?:square|tight|topAndBottom)"/.test(own) &&
+    (width === undefined || inches(width) * 72 >= BANNER_WIDTH)
   );
 }

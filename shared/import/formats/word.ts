@@ -64,8 +64,8 @@ export async function readPages(bytes: Uint8Array, options: ReadOptions): Promis
     externalFileAccess: false,
     convertImage: mammoth.images.imgElement(async (image) => {
       const name = await image.read('utf8').catch(() => '');
-      const { path = name, crop } = crops.get(name) ?? {};
-      return { src: '', ...(await take(path, crop && (() => crop))) };
+      const cut = crops.get(name);
+      return { src: '', ...(await take(cut?.path ?? name, cut && (() => cut.crop))) };
     }),
   });
   const { html: value, findings: repeats } = isOwn

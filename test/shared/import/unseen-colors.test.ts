@@ -32,11 +32,33 @@ function word(body: string): File {
   return ['a.docx', zipSync({ ...Object.fromEntries(entries), 'word/theme/theme1.xml': theme })];
 }
 
-function odt(text: string, cell = 'transparent'): File {
-  const body = `<text:p>Harbour sync</text:p><text:p>Tiles are loose.</text:p><table:table><table:table-row><table:table-cell table:style-name="C"><text:p><text:span text:style-name="T">ZZ</text:span></text:p></table:table-cell></table:table-row></table:table>`;
+function odt(text: string, cell = 'transparent', more = ''): File {
+  const body = `<text:p>Harbour sync</text:p>${more}<text:p>Tiles are loose.</text:p><table:table><table:table-row><table:table-cell table:style-name="C"><text:p><text:span text:style-name="T">ZZ</text:span></text:p></table:table-cell></table:table-row></table:table>`;
   const styles = `<style:style style:name="T"><style:text-properties ${text}/></style:style><style:style style:name="C"><style:table-cell-properties fo:background-color="${cell}"/></style:style>`;
-  return ['a.odt', odtFile(body, styles)];
+  return ['a.odt', odtFile(body, styles + WRAPS.join(''))];
 }
+
+const WRAPS = ['run-through', 'parallel'].map(
+  (wrap) =>
+    `<style:style style:name="${wrap}"><style:graphic-properties style:run-through="background" style:wrap="${wrap}"/></style:style>`,
+);
+/** White text, and a wide shape in the layer behind the text. */
+const odtWithShape = (anchor: string, wrap: string): File =>
+  odt(
+    'fo:color="#ffffff"',
+    'transparent',
+    `<text:p><draw:rect draw:style-name="${wrap}" text:anchor-type="${anchor}" svg:width="6in"/></text:p>`,
+  );
+const oldShape = (width: string, wrap = ''): string =>
+  `<w:p><w:r><w:pict xmlns:v="v" xmlns:w10="w10"><v:rect style="width:${width};z-index:-1">${wrap}</v:rect></w:pict></w:r></w:p>`;
+const fill = (xml: string): string => `<w14:textFill xmlns:w14="w14">${xml}</w14:textFill>`;
+const alpha = (value: number): string =>
+  fill(
+    `<w14:solidFill><w14:srgbClr w14:val="000000"><w14:alpha w14:val="${value}"/></w14:srgbClr></w14:solidFill>`,
+  );
+
+const NOTED =
+  '<text:p>Harbour sync</text:p><text:p>Tiles are loose.<text:note><text:note-body><text:p text:style-name="T">ZZ</text:p></text:note-body></text:note></text:p>';
 
 const html = (body: string, head = ''): File => [
   'a.html',
@@ -63,6 +85,32 @@ test.each([
   ['automatic text shaded in black in Word', word(line(shade('000000')))],
   ['automatic text highlighted in black in OpenDocument', odt('fo:background-color="#000000"')],
   ['white text in OpenDocument', odt('fo:color="#ffffff"')],
+  ['white text beside a shape in its line', odtWithShape('as-char', 'run-through')],
+  ['white text that flows around a shape', odtWithShape('paragraph', 'parallel')],
+  ['white text with a logo of an older Word', word(oldShape('50pt') + line(WHITE))],
+  [
+    'white text around a shape of an older Word',
+    word(oldShape('6in', '<w10:wrap type="square"/>') + line(WHITE)),
+  ],
+  [
+    'white text in a paragraph of automatic colour',
+    [
+      'a.odt',
+      odtFile(
+        '<text:p>Harbour sync</text:p><text:p text:style-name="P">Tiles are loose.<text:span text:style-name="T">ZZ</text:span></text:p>',
+        '<style:style style:name="P"><style:text-properties style:use-window-font-color="true"/></style:style><style:style style:name="T"><style:text-properties fo:color="#ffffff"/></style:style>',
+      ),
+    ] as const,
+  ],
+  ['transparent text in Word', word(line(alpha(100_000)))],
+  ['text without a fill in Word', word(line(fill('<w14:noFill/>')))],
+  [
+    'white text in a footnote in OpenDocument',
+    [
+      'a.odt',
+      odtFile(NOTED, '<style:style style:name="T"><style:text-properties fo:color="#ffffff"/></style:style>'),
+    ] as const,
+  ],
   ['black on black in OpenDocument', odt('fo:color="#000000" fo:background-color="#000000"')],
   ['white text in a web page', html('<p style="color:#FFF">ZZ')],
   [
@@ -83,6 +131,9 @@ test.each([
   ['automatic text in a black cell in Word', word(cell(line(''), shade('000000')))],
   ['white text in a document with a banner', word(behind(500) + line(WHITE))],
   ['text before a white paragraph mark', word(line('', `<w:rPr>${WHITE}${shade('000000')}</w:rPr>`))],
+  ['white text over a shape in OpenDocument', odtWithShape('paragraph', 'run-through')],
+  ['white text over a shape of an older Word', word(oldShape('6in') + line(WHITE))],
+  ['half transparent text in Word', word(line(alpha(50_000)))],
   ['light grey text', word(line('<w:color w:val="D9D9D9"/>'))],
   ['white text in a dark cell in OpenDocument', odt('fo:color="#ffffff"', '#1f3864')],
   ['automatic text in a black cell in OpenDocument', odt('', '#000000')],
