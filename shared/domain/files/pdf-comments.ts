@@ -36,7 +36,10 @@ export async function cleanPdf(bytes: Uint8Array): Promise<Uint8Array> {
 export function removeComments(pdf: PDFDocument): void {
   for (const { node } of pdf.getPages()) {
     const entries = node.lookup(key('Annots'));
-    if (!(entries instanceof PDFArray)) continue;
+    if (!(entries instanceof PDFArray)) {
+      node.delete(key('Annots'));
+      continue;
+    }
     const kept = entries.asArray().filter((entry) => {
       const annotation = pdf.context.lookup(entry);
       if (!(annotation instanceof PDFDict)) return false;

@@ -59,7 +59,7 @@ export async function readTags(
     const end = early.has(item) ? '\r' : item.hasEOL ? '\n' : '';
     texts.set(id, `${texts.get(id) ?? ''}${shown}${end}`);
   }
-  const links: { id: string; url?: string }[] = await page.getAnnotations();
+  const links: { id: string; url?: string }[] = await page.getAnnotations().catch(() => []);
   const urls = new Map(links.map(({ id, url }) => [id, url]));
 
   const write = (node: StructTreeNode | StructTreeContent): string => {

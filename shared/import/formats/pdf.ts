@@ -55,6 +55,8 @@ interface PdfText {
   readonly boxes: string[];
   /** How many pages have no text of their own. */
   blank: number;
+  /** How many pages have annotations or a drawing that could not be read. */
+  unread: number;
 }
 
 export async function readPages(bytes: Uint8Array, { name, loadPdf }: ReadOptions): Promise<Page[]> {
@@ -80,9 +82,14 @@ export async function readPages(bytes: Uint8Array, { name, loadPdf }: ReadOption
   const boxes = read.boxes.map((text) =>
     createFinding('leftover', null, text, message('import.finding.textBox')),
   );
-  return [
-    { ...page, findings: [...(page.findings ?? []), ...boxes, ...unseenFindings(read.unseen)], cleaned },
-  ];
+  const unread = createFinding(
+    'pdf',
+    null,
+    '',
+    message('import.finding.unreadMarks', { count: read.unread }),
+  );
+  const findings = [...(page.findings ?? []), ...(read.unread > 0 ? [unread] : []), ...boxes];
+  return [{ ...page, findings: [...findings, ...unseenFindings(read.unseen)], cleaned }];
 }
 
 function pageOf(name: string, { pages, tagged, blank }: PdfText): Page {
@@ -110,7 +117,7 @@ function pageOf(name: string, { pages, tagged, blank }: PdfText): Page {
 async function readLines(pdf: PDFDocumentProxy): Promise<PdfText> {
   if (pdf.numPages > MOST_PAGES)
     throw new Refusal('too-large', message('import.error.tooManyPages', { limit: MOST_PAGES }));
-  const read: PdfText = { pages: [], tagged: [], unseen: [], boxes: [], blank: 0 };
+  const read: PdfText = { pages: [], tagged: [], unseen: [], boxes: [], blank: 0, unread: 0 };
   const layers = await pdf.getOptionalContentConfig();
   const isOwn = isOwnPdf({ ...(await pdf.getMetadata()).info });
   let characters = 0;
@@ -127,13 +134,16 @@ async function readLines(pdf: PDFDocumentProxy): Promise<PdfText> {
       }
       items.push(...chunk.value.items);
     }
-    const annotations: FormAnnotation[] = await page.getAnnotations();
+    const listed = await annotationsOf(page).catch(() => null);
+    const annotations = listed ?? [];
     for (const { contentsObj } of annotations.filter(isComment))
       read.unseen.push({ kind: 'comment', line: null, text: contentsObj?.str ?? '' });
     for (const { contentsObj } of annotations.filter(isTextBox)) read.boxes.push(contentsObj?.str ?? '');
     const view = page.getViewport({ scale: 1 });
     // Drawing a page also tells the names of its fonts.
-    const drawing = await readDrawing(page, (layer) => layers.isVisible(layer));
+    const drawn = await readDrawing(page, (layer) => layers.isVisible(layer)).catch(() => null);
+    const drawing = drawn ?? { letters: [], paints: [] };
+    if (!listed || !drawn) read.unread += 1;
     const shown = asShown(items, drawing, annotations, view.transform);
     const fields = fieldsOf(annotations, drawing.paints, view.transform);
     for (const { text } of fields) characters += text.length + FIELD_COST;
@@ -154,6 +164,12 @@ async function readLines(pdf: PDFDocumentProxy): Promise<PdfText> {
     page.cleanup();
   }
   return read;
+}
+
+/** pdf.js gives no place for a popup that has no size, as LibreOffice writes them. */
+async function annotationsOf(page: PDFPageProxy): Promise<FormAnnotation[]> {
+  const annotations = await page.getAnnotations();
+  return annotations.map((annotation) => ({ ...annotation, rect: annotation.rect ?? [0, 0, 0, 0] }));
 }
 
 /** Text that was put onto the page afterwards. It may be a remark, so it is reported and not imported. */

@@ -72,6 +72,8 @@ async function openPaper({ title, bytes }: PackPaper): Promise<OpenPaper> {
   // The empty password opens files that anybody may read but that are encrypted all the same.
   const source = await PDFDocument.load(bytes, { updateMetadata: false, password: '' });
   if (source.getPageCount() === 0) throw new Error('The paper has no pages.');
+  // Also takes out annotations that are malformed, which would pass for damage below.
+  removeComments(source);
   for (const page of source.getPages()) {
     // Scripts that run when the page opens, and pointers into what is not copied.
     for (const key of ['AA', 'StructParents', 'B']) page.node.delete(PDFName.of(key));
@@ -80,7 +82,6 @@ async function openPaper({ title, bytes }: PackPaper): Promise<OpenPaper> {
     page.getCropBox();
     page.getRotation();
   }
-  removeComments(source);
   stripPhotos(source);
   return { title, source, bookmarks: detachLinks(source) };
 }
