@@ -58,7 +58,7 @@ test('minutes are approved in the next meeting, amended on purpose, and rid of a
   await button('Amend').click();
   await appendToMinutes(page, '1');
   await approvalStrip(page)
-    .getByText(/amended since/)
+    .getByText(/now differ from that version/)
     .waitFor();
   await button('Options for icon.png').click();
   await page.getByRole('menuitem', { name: /^Remove/ }).click();

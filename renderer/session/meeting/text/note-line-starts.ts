@@ -41,12 +41,14 @@ export function noteLineStarts(
     const items = agendaItems(days);
     const since = beforeState.get(doc.clientID) ?? 0;
     const unread = items.flatMap(({ id }) => (isUnread?.(id) ? id : []));
-    timeEdit(since, now(), unread);
+    const after = afterState.get(doc.clientID) ?? 0;
+    // A note for a transaction that wrote nothing would end an untouched meeting's following of its series.
+    if (after > since) timeEdit(since, now(), unread);
     if (run.length === 0 && !items.some(({ confidential }) => confidential)) return;
     for (const { id } of items) {
       const text = itemText(doc, id, 'minutes');
       if (!text || !changed.has(text)) continue;
-      const [begun, after] = [linesBegun(text, since), afterState.get(doc.clientID) ?? 0];
+      const begun = linesBegun(text, since);
       if (begun.length > 0) noteLinesBegun(text, begun, now(), knownTurns(doc, isUnread));
       for (const line of layoutOf(text).lines) {
         if (!line.spans.some((span) => span.client === doc.clientID && span.clock + span.text.length > since))
