@@ -26,7 +26,7 @@ const TICK = new RegExp(
 const LABEL_END = '\\*?\\s*:+| (?:[–—]|--?)(?= .* [a-z])';
 /** The label may stand in brackets, with or without its owner, and before the owner's: "[Action - Ann] call", "AI(Ann): call". */
 const ACTION = new RegExp(
-  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|${anyOf('action')}s:(?= ${anyOf('taskVerb')} (?!of |on |from |by ))|\\[${anyOf('action')}\\](?::| [–—-](?= ))?|[[(](?:${anyOf('action')}|AI)(?: ?:| [–—-])(?= [^()[\\]]{2,80}[)\\]]:? .)|#(?:action|todo)(?![\\w-]):?|${anyOf('action')}(?: by| for)? ?(?=[([][^()[\\]]{2,160}[)\\]] ?(?:[:–—-]|to) )|AI ?(?=[([]\\S{2,30}(?:, \\S{2,30})*[)\\]] ?[:–—-] ))\\s*`,
+  `^\\s*(?:${anyOf('action')}(?:${LABEL_END})|(?:task|AI)\\s*:|${anyOf('action')}s:(?= ${anyOf('taskVerb')} (?!of |on |from |by )| @[\\w-]+ (?:will|to) )|\\[${anyOf('action')}\\](?::| [–—-](?= ))?|[[(](?:${anyOf('action')}|AI)(?: ?:| [–—-])(?= [^()[\\]]{2,80}[)\\]]:? .)|#(?:action|todo)(?![\\w-]):?|${anyOf('action')}(?: by| for)? ?(?=[([][^()[\\]]{2,160}[)\\]] ?(?:[:–—-]|to) )|AI ?(?=[([]\\S{2,30}(?:, \\S{2,30})*[)\\]] ?[:–—-] ))\\s*`,
   'i',
 );
 /** These label a line only before somebody's name: "AI Ann: call", but not "AI Act: what changes". */
@@ -47,7 +47,7 @@ const ENCLOSED = /^\s*\[([^[\]]+:[^[\]]+)\]\.?$/;
 const REMARK = new RegExp(`^\\[(${SIMPLE_KINDS.join('|')})\\] `);
 /** In capitals a label needs no colon: "ACTION on Ann to call", "DECISION to wait". */
 const LOUD_ACTION =
-  /^\s*(?:(?:ACTION(?: (?:ITEM|POINT),?)?|TODO)(?: on| for(?! (?:next|the|an?|this|later|now)\b)| ?[–—-])? (?!\S+:\s*$|(?:[Ii]tems|[Pp]oints|ITEMS|POINTS)\b)(?=.*\p{Ll})|(?:Action|TODO\d+|Aufgabe) (?:on |for |für )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/.]+(?:(?:,| and| &)? \p{Lu}[\p{L}.]+){0,3}(?: (?:and|[&+])(?: \S+){1,3})?: ))/u;
+  /^\s*(?:(?:ACTION(?: (?:ITEM|POINT),?)?|TODO)(?: on| for(?! (?:next|the|an?|this|later|now)\b)| ?[–—-])? (?!\S+:\s*$|(?:[Ii]tems|[Pp]oints|ITEMS|POINTS)\b)(?=.*\p{Ll})|(?:Action(?: [Ii]tem(?= for ))?|TODO\d+|Aufgabe) (?:on |for |für )?(?!Items|Plan|Points)(?=@?\p{Lu}[\p{L}/.]+(?:(?:,| and| &)? \p{Lu}[\p{L}.]+){0,3}(?: (?:and|[&+])(?: \S+){1,3})?: ))/u;
 const LOUD_DECISION = /^\s*(?:DECISION|DECIDED|(?:FURTHER )?RESOLVED|AGREED)(?:,| -)? (?=.*\p{Ll})/u;
 /** Scribes' shorthand: capitals only, "d: " and "ai: " are words of running text. */
 const SHORT = /^\s*D\d{0,3}\s*:\s+/;

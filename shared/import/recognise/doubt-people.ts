@@ -6,6 +6,7 @@ import type { Warn } from './doubt-title.ts';
 import type { Line } from './doubt-topics.ts';
 import * as words from './doubt-words.ts';
 import { fold } from './label-key.ts';
+import { OPENS_AGENDA } from './outline/label-lines.ts';
 import { zoneOf } from './vocabulary.ts';
 
 /** How far down a document its list of those present is looked for. */
@@ -74,7 +75,7 @@ const isUnread = ({ zone, part }: Line): boolean => ['other', 'agenda'].includes
 
 /** The lines that name at least `least` people under the label of `line`. `items` counts the agenda items so far. */
 function namesAt(line: Line, next: readonly Line[], items: number, least: number): readonly Line[] {
-  if (!isUnread(line)) return [];
+  if (!isUnread(line) || OPENS_AGENDA.test(line.text)) return [];
   if (line.zone === 'other' && dashedLabel(line.text)) return [line];
   const [, label, beside = ''] = /^([^:.,\d]{2,40})(?:: ?(.*))?$/su.exec(withoutCount(line.text)) ?? [];
   if (!label || zoneOf(label)) return [];
@@ -111,14 +112,17 @@ export const isListed = (text: string): boolean => countNames(text) > 0 || looks
 export function unreadAttendees({ people }: MeetingRecord, lines: readonly Line[]): Line | undefined {
   const [only, second] = people.filter(({ kind }) => kind === 'attendee');
   if (second) return undefined;
-  return lines.find(({ text, zone }, i) => {
-    if (zone === 'attendees') return !only || (text.includes(',') && !text.includes(only.name));
+  return lines.find(({ text, zone, part }, i) => {
+    if (zone === 'attendees')
+      return !only || (part.kind !== 'table' && text.includes(',') && !text.includes(only.name));
     if (i >= HEAD_LINES || !['other', 'agenda'].includes(zone)) return false;
     const isList =
       text.length < 200 && /\p{L} \p{Lu}\p{L}+, \S+ \p{Lu}/u.test(text) && words.NAMES.test(text);
     return (
       isList ||
-      (words.PRESENCE.test(fold(text.slice(0, 200))) && (zone === 'other' || /, \p{Lu}/u.test(text)))
+      (words.PRESENCE.test(fold(text.slice(0, 200))) &&
+        !/\b(?:must|should|please)\b/i.test(text) &&
+        (zone === 'other' || /, \p{Lu}/u.test(text.replace(/\(\d[^()]*\)/, ''))))
     );
   });
 }

@@ -6,7 +6,7 @@ import { fold } from './label-key.ts';
 const anyOf = (...words: string[]): RegExp => new RegExp(`\\b(?:${words.join('|')})\\b`);
 
 const DECIDED = anyOf(
-  '(?<!not |not yet )agreed(?! to| with)|(?:was|all|we|they|everyone|board|council|committee|members|group|team|cllrs|councillors) (?:\\w+ly )?agree[ds]?|decided|resolved (?:to|that)|voted|unanimous(?:ly)?|(?<!be )in favou?r|no objections?|by consensus|m/?s/?c',
+  '(?<!not |not yet )agreed(?! to| with)|(?:was|all|we|they|everyone|board|council|committee|members|group|team|cllrs|councillors) (?:\\w+ly )?agree[ds]?|decided|resolved (?:to|that)|(?<!be |not )voted|unanimous(?:ly)?|(?<!be )in favou?r|no objections?|by consensus|(?<!no )consensus (?:is|was|to|that|reached)|reached (?:a )?consensus|m/?s/?c',
   '(?<!\\b(?:be|been|being|not|if|once|get|the|an?|our|newly) )(?:approved|accepted|adopted|ratified|(?:re-?)?elected|appointed)',
   '(?:motion|vote|proposal|resolution)s? (?:was )?(?:carrie[ds]|passe[ds]|fail(?:s|ed))|^(?:carried|passed|motion(?= ?:| to)|conclusion(?:e?s)?)',
   'einstimmig|mehrheitlich|beschlossen|beschlie(?:ss|ß)t|angenommen|abgelehnt|genehmigt|entschieden|gewahlt|entlastet|vereinbart|geeinigt|zugestimmt',
@@ -14,14 +14,14 @@ const DECIDED = anyOf(
   'unanimidad|se (?:acuerda|acordo|aprueba|aprobo|decide|decidio|definio)|aprobad[oa]s?|elegid[oa]s?|acordamos|decidimos',
 );
 const TASK = anyOf(
-  'volunteer(?:ed|s) to|(?:offered|undertook|promised|asked|tasked) to|^will (?!be |not )\\w+|s?he will(?! not| be (?!\\w+ing))|assigned to|delegated? \\w+ to|to follow up with',
+  'volunteer(?:ed|s) to|(?:offered|undertook|promised|asked|tasked) to|^will (?!be |not |need |require )\\w+|s?he will(?! not| be (?!\\w+ing))|assigned to|delegated? \\w+ to|to follow up with',
   'kummert sich|kummern sich|ubernimmt|beauftragt|se charge(?:ra|nt)?|s.occupe(?:ra)?|se encarga(?:ra)?n?|se compromete',
 );
 /** A name and what follows it. The words of the second group count only after an attendee. */
 const WILL =
-  /(?<![\p{L}'’]|\b(?:[Tt]he|[Aa]) )(\p{Lu}[\p{L}-]{0,30})\)?(?:(?: (?:will|shall|is to|is going to|(?<!We |All )agreed to|said (?:that )?s?he would)|(?<=^(?:\S+ (?:and|&) )?\S+(?<!ed|ing|s|ion|ment)) to) (?!be (?!\w+ing )|(?:not|have|the|an?|me|us|this|that|all|our)\b)|( (?:to|should|needs to|wird|soll|macht|va|doit|debe|\p{Ll}{0,20}(?:era|ira|dra|rá))|: will) )\p{Ll}/gu;
+  /(?<![\p{L}'’]|\b(?:[Tt]he|[Aa]) )(\p{Lu}[\p{L}-]{0,30})\)?(?:(?: (?:will|shall|is to|is going to|(?<!We |All )agreed to|said (?:that )?s?he would)|(?<=^(?:\S+ (?:and|&) )?\S+(?<!ed|ing|s|ion|ment)) to) (?!be (?!\w+ing )|(?:not|have|the|an?|me|us|this|that|all|our|need|require|probably|likely|hopefully|never)\b)|( (?:to|should|needs to|wird|soll|macht|va|doit|debe|\p{Ll}{0,20}(?:era|ira|dra|rá))|: will) )\p{Ll}/gu;
 const NOBODY =
-  /^(?:It|This|That|There|These|They|Which|What|How|Due|Need|Want|Up|Back|Welcome|Vote|Call|Members|Move|Link|Request|Proposal|Similar|Agenda|Remember|Continue|Like|Change|Try|Plan|Hope|Good|Nice|Hard|Easy|Time|Not|Where|When|Whether|Desire|Intent|Goal|Idea|Aim|Able|Prior|According|Thanks|Feedback|\w+(?:[st]ion|ment|ing|ility|ful|[ct]ally|[ts]ely|[cn]tly))$/;
+  /^(?:It|This|That|There|These|They|Which|What|How|Due|Need|Want|Up|Back|Welcome|Vote|Call|Members|Move|Link|Request|Proposal|Similar|Agenda|Remember|Continue|Like|Change|Try|Plan|Hope|Good|Nice|Hard|Easy|Time|Not|Where|When|Whether|Desire|Intent|Goal|Idea|Aim|Able|Prior|According|Thanks|Feedback|Another|Better|Best|OK|Simple|Important|Happy|Free|Ready|Open|Close|Way|Option|Point|Things?|Plans|\w+(?:[ai]ble|[st]ion|ment|ing|ility|ful|[ct]ally|[ts]ely|[cn]tly))$/;
 /** "(AL)", "(AL / BE)" or "[Ann]" at the end. */
 const OWNER = /\S+ \S+ \S+ [([](\p{Lu}[\p{L} ]{1,30}?)(?: ?[/&,] ?[\p{L} ]{2,30}){0,4}[)\]][.,;]?$/u;
 
@@ -92,4 +92,4 @@ export const ODD_NAME: RegExp =
 export const ANY_MINUTES: RegExp =
   /^(?:\P{L}|\b(?:meeting|minutes|notes|log|of|for|from|the|on|protokoll|sitzung|vom|compte|rendu|reunion|du|de|acta)\b)*$/u;
 export const ODD_TITLE: RegExp =
-  /\.(?:docx?|odt|rtf|pdf|txt|html?|md)$|^[%#=*]+ |^[<{`]|:$| (?:of|the|de|der)$| (?:was|were) |\btemplate\b|minutes,? (?:approved|adopted)|^\w+ = |^(?:untitled|page \d|microsoft word)|^(?:chair\w*|secretary|present|date|time|location|vorsitz|datum|lieu|fecha|lugar) ?:/i;
+  /\.(?:docx?|odt|rtf|pdf|txt|html?|md)$|^[%#=*]+ |^#+(?!\d{1,3}\b)|^[<{`]|:$| (?:of|the|de|der)$| (?:was|were) |\btemplate\b|minutes,? (?:approved|adopted)|^\w+ = |^(?:untitled|page \d|microsoft word)|^(?:chair\w*|secretary|present|date|time|location|vorsitz|datum|lieu|fecha|lugar) ?:/i;

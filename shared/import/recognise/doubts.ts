@@ -11,6 +11,7 @@ import type { TextContext } from '../rich-text/action-node.ts';
 import { firstLine } from '../tree/first-line.ts';
 import { contains, isList, textOf } from '../tree/html-text.ts';
 import { bodyLines } from '../tree/sections.ts';
+import { findHeader } from './columns.ts';
 import { doubtMarkup } from './doubt-markup.ts';
 import { doubtAttendees, namesUnderLabels, tellsAbsence, unreadAttendees } from './doubt-people.ts';
 import { doubtTitle, type Warn } from './doubt-title.ts';
@@ -40,6 +41,7 @@ const UNREAD_COLUMNS: Partial<Record<Column, MessageKey>> = {
 
 const keyOf = (text: string): string => fold(text.slice(0, 200)).replace(/^\d[\d.]*\)? |[ :.]{1,3}$/g, '');
 const headOf = (text: string): string => keyOf(text).split(/ ?[:;(–—]| - /, 1)[0] ?? '';
+const isUnderAgenda = (line: Line): boolean => 'under' in line && zoneOf(line.under) === 'agenda';
 
 export function reportDoubts(
   record: MeetingRecord,
@@ -109,7 +111,7 @@ export function reportDoubts(
         (numberOf(one) ||
           /^\d\d?\.?$/.test(one.text) ||
           columnOf(one.text) === 'topic' ||
-          ('under' in one && zoneOf(String(one.under)) === 'agenda'))),
+          isUnderAgenda(one))),
   );
   if (
     (isMinutes || (isPast && !/agenda/i.test(placed.title + placed.fileName))) &&
@@ -133,6 +135,10 @@ export function reportDoubts(
 
   const named = new Map(lines.map((line) => [keyOf(line.text), line]));
   const bare = new Set(items.flatMap(({ kind, title }, i) => (kind === 'topic' && !sizes[i] ? title : [])));
+  const timed = new Set(items.flatMap(({ title, duration }) => (duration ? title : [])));
+  const counted = new Set(
+    lines.flatMap((line) => (numberOf(line) && (line.role || isUnderAgenda(line)) ? keyOf(line.text) : [])),
+  );
   const pauses = new Set(items.flatMap(({ kind, title }) => (kind === 'topic' ? [] : title)));
   // The only topic above the attendees is more likely a subtitle.
   const above = lines.slice(0, lines.findIndex(({ zone }) => zone === 'attendees') + 1);
@@ -142,7 +148,10 @@ export function reportDoubts(
       ((bare.has(topic) && (bare.size * 2 < topics.length || named.get(key)?.role === 'item')) ||
         (key === subtitle && !second && namesMeeting(key))) &&
       !words.FORMALITY.test(key);
-    const isOdd = isBare || again || words.DETAIL.test(key) || /^.{50,}[.…]$|^.{140}/.test(topic);
+    // A number or a duration says that the author meant it as an item, however short or long it is.
+    const isMeant = timed.has(topic) || counted.has(key);
+    const isOdd =
+      again || words.DETAIL.test(key) || (!isMeant && (isBare || /^.{50,}[.…]$|^.{140}/.test(topic)));
     if (isOdd && !pauses.has(topic) && !named.get(key)?.part.corrected)
       warn('import.finding.oddTopic', topic, named.get(key)?.line);
   }
@@ -185,6 +194,10 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
   const heads = new Set(topics.map(headOf));
   const same = Map.groupBy(lines, ({ text }) => text);
   const levels = new Set(lines.map(({ role, part }) => role === 'item' && 'level' in part && part.level));
+  // Where many headings give the topics, a label or a list that begins at 1 is part of one's text.
+  const headed = lines.filter(({ role, part }) => role === 'item' && !('isGuessed' in part));
+  const isOutlined = headed.length > 3 && headed.length * 2 > topics.length;
+  const isCounted = headed.some(numberOf);
   let [counted, inner] = [0, 0];
   let inItem = false;
   lines.forEach((current, i) => {
@@ -212,14 +225,23 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
       inItem && isText && current.hasList && /^(?:\S+ ){0,4}\S*[^.\s]$/.test(text) && !zoneOf(text);
     const isHidden =
       (topics.length < 4 || isPeer) && !isTopic && (role === 'inside' || column === 'topic' || isParent);
-    const unread = column && UNREAD_COLUMNS[column];
+    // Names beside tasks are their owners.
+    const isOwners = column === 'name' && part.kind === 'table' && findHeader(part)?.includes('topic');
+    const unread = column && UNREAD_COLUMNS[isOwners ? 'assignee' : column];
     if (unread) warn(unread, text, line);
     const isRoll = words.MORE_PEOPLE.test(key) && lines[i + 1]?.zone !== 'attendees';
-    const isNames = isRoll ? !known.has(text.split(' ').at(-1) ?? '') : followsList && words.NAMES.test(text);
+    const isNew = (): boolean =>
+      text
+        .replace(/^[^:]*: /, '')
+        .split(/,? (?:and )?/)
+        .some((word) => !known.has(word));
+    const isNames = isRoll
+      ? !known.has(text.split(' ').at(-1) ?? '')
+      : followsList && words.NAMES.test(text) && isNew();
     const isTitle =
-      goesOn ||
+      (goesOn && (isCounted || !isOutlined)) ||
       /^\d\d?[.)] \p{Lu}{4,} \p{Lu}{2}/u.test(text) ||
-      (isLabel && zone === 'agenda') ||
+      (isLabel && zone === 'agenda' && !(isOutlined && /\p{Ll}/u.test(text))) ||
       words.USUAL_TOPIC.test(key);
     if (words.TASK_HEADING.test(key) && (isTopic || !hasTasks))
       warn('import.finding.unreadAction', text, line);

@@ -16,7 +16,11 @@ import { type DefaultTitles, ENGLISH_TITLES } from '../default-titles.ts';
 import { readAgendaLines } from '../paste/paste-lines.ts';
 import { compareFacts } from '../report/compare-facts.ts';
 import { compareItems, type ItemSource } from '../report/compare-items.ts';
+import { compareOutcomes, softenProse } from '../report/compare-outcomes.ts';
+import { findFalseItems, findUnreadAgenda } from '../report/compare-outline.ts';
+import { comparePeople } from '../report/compare-people.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
+import { linesOfParts } from '../report/written-lines.ts';
 import { richDoc } from '../rich-text/rich-blocks.ts';
 import type { Page, PageTable } from '../tree/page.ts';
 import type { DayDraft } from './agenda/agenda-draft.ts';
@@ -206,8 +210,18 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     isSettled: ({ line, title }) => settled.has(line) || title === titles.notes,
   };
   compareItems(drafts, planned, source, report);
-  const first = drafts.flatMap(({ blocks }) => blocks.flatMap((block) => block.items))[0];
-  compareFacts(record, placed, { firstItem: first?.line ?? 0, isMinutes: isRecord }, report);
+  const drafted = drafts.flatMap(({ blocks }) => blocks.flatMap((block) => block.items));
+  compareFacts(record, placed, { firstItem: drafted[0]?.line ?? 0, isMinutes: isRecord }, report);
+  findUnreadAgenda(placed, drafted, report);
+  findFalseItems(
+    page.parts,
+    drafted.filter((item) => !source.isSettled?.(item)),
+    report,
+  );
+  const written = linesOfParts(page.parts);
+  comparePeople(record, written, report);
+  softenProse(record, report);
+  if (isRecord) compareOutcomes(items, written, report);
   return record;
 }
 

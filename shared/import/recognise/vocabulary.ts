@@ -8,7 +8,10 @@ const HEADINGS = [
     'logistics',
     /^(?:meeting )?logistics$|^practical (?:information|details)$|^(?:meeting )?details$|^meeting info(?:rmation)?$/,
   ],
-  ['date', /^(?:meeting )?(?:dates?|times?)(?: ?(?:&|and|\/) ?(?:dates?|times?))?$|^when$|^date\/time$/],
+  [
+    'date',
+    /^(?:meeting )?(?:dates?|times?)(?: ?(?:&|and|\/) ?(?:dates?|times?))?$|^when$|^date\/time$|^(?:(?:date|time|when),? ?){1,2}(?:&|and|\/) ?(?:location|place|venue|where)$/,
+  ],
   ['place', /^(?:meeting )?(?:location|place|venue|room|where|address)s?$/],
   [
     'join',
@@ -40,7 +43,7 @@ const HEADINGS = [
   ],
   [
     'agenda',
-    /^(?:(?:draft |proposed |meeting )*agenda(?: items?)?(?: ?(?:and|&|\/|\+) ?(?:minutes|notes))?|programme|program|schedule|timetable|discussion topics|topics|discussion items|items)$/,
+    /^(?:(?:draft |proposed |meeting |call |tentative |provisional |preliminary |today['’]s )*agenda(?: items?)?(?: ?(?:and|&|\/|\+) ?(?:minutes|notes))?|programme|program|schedule|timetable|discussion topics|topics|discussion items|items)$/,
   ],
   [
     'attachments',
@@ -48,7 +51,7 @@ const HEADINGS = [
   ],
   [
     'actions',
-    /^(?:(?:(?:summary|recap|list) of )?(?:new |agreed )?action(?: item| point)?s?(?: summary| recap| list| agreed)?|actionables|task report|tasks|to ?dos?|to-dos?|follow[- ]?ups?|open actions)$/,
+    /^(?:(?:(?:summary|recap|list) of )?(?:new |agreed |next )?action(?: item| point)?s?(?: summary| recap| list| agreed)?|actionables|task report|tasks|(?:job|task|to-? ?do) ?list|to ?dos?|to-dos?|follow[- ]?ups?|open actions)$/,
   ],
   [
     'decisions',

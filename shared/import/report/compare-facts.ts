@@ -22,6 +22,9 @@ const HALF_DAY = 12 * 60;
 const WHEN = /^\W*\d|\b(?:meet\w*|call|held|starts?|time|when|zeit|uhrzeit|heure|hora|\w{3,6}day)\b/;
 const NO_START =
   /\b(?:end(?:ed|s)?|clos(?:ed?|ing)|adjourn|finish|ende|fin|deadline|updated|edited|modified|created|posted)\b|\d:\d\d:\d\d/;
+/** Times that the importer does not read: "at noon", "1520-1720", "1400 UTC". */
+const UNREAD_TIME =
+  /\b(?:at|12) (?:noon|midday)\b|(?<![\w/.-])(?!(?:19|20)\d\d ?[-–] ?20[1-3]\d)(?:[01]\d|2[0-3])[0-5][05](?: ?[-–] ?(?:[01]\d|2[0-3])[0-5][05](?![\d-])| ?(?:utc|gmt|hrs|hours|z)\b)/;
 /** Each matches text that ends with the name of its day, from Sunday on. */
 const WEEKDAYS = [
   'sun|sunday|sonntag|dimanche|domingo',
@@ -53,6 +56,7 @@ export function compareFacts(
     !NO_START.test(fold(text)) &&
     (WHEN.test(fold(text)) || findDates(text).length > 0);
   const stated = [...head.filter(isStart), ...openingLines(page)];
+  if (start === null) stated.push(...head.filter(({ text }) => UNREAD_TIME.test(fold(text))));
   const agrees = ({ text }: Line): boolean =>
     start != null && timesIn(text).some((time) => time.start % HALF_DAY === start % HALF_DAY);
   if (stated[0] && start !== undefined && !stated.some(agrees))

@@ -8,6 +8,7 @@ import { CODE, isFullName, isPersonal, splitNames } from '../../grammar/names.ts
 import type { MessageKey } from '../../i18n/message.ts';
 import type { DayDraft, ItemDraft } from '../recognise/agenda/agenda-draft.ts';
 import { isPlanned } from '../recognise/agenda/item-line.ts';
+import { fold } from '../recognise/label-key.ts';
 import { isAgendaHeading } from '../recognise/vocabulary.ts';
 import type { FindingKind, ReportDraft } from './fidelity-report.ts';
 import { linesOfParts } from './written-lines.ts';
@@ -49,6 +50,8 @@ const NAMES = [
 ];
 const PRESENTER =
   /^(?:presenters?|presented by|speakers?|led by|lead|referent(?:in)?|intervenant|ponente) ?: ?\p{Lu}/iu;
+const USUAL_END =
+  /next|upcoming|adjourn|clos|other business|\baob\b|action|nachste|sonstig|divers|prochain|proxim/;
 const CUT_OFF = / (?:the|an?|of|and|or|with|[/&])$/;
 
 export function compareItems(
@@ -65,6 +68,8 @@ export function compareItems(
     report.find(kind, draft.line, title, { key });
   for (const item of outsideAgenda(items, source)) find('structure', item, 'import.finding.outsideAgenda');
   const named = items.filter((item) => namesIn(item.title).some((names) => names.every(isFullName)));
+  // Several titles that end in a bracket with a name or a handle follow a habit of the author's.
+  const signed = items.filter(({ title }) => isSigned(title));
   for (const item of items) {
     const { draft, duration, presenters } = item;
     const title = item.title.slice(0, 300).replace(/https?:\S+/g, '');
@@ -79,9 +84,15 @@ export function compareItems(
       source.isPerson(name) ||
       (isPersonal(name) && !CODE.test(name) && (duration !== '' || (named.length > 2 && isFullName(name))));
     const isNamed = namesIn(title).some((names, i) => names.every(i < 2 ? isPresenter : source.isPerson));
-    if (presenters.length === 0 && isNamed) find('structure', item, 'import.finding.nameInTitle');
+    if (presenters.length === 0 && (isNamed || (signed.length > 1 && isSigned(item.title))))
+      find('structure', item, 'import.finding.nameInTitle');
     compareText(item, source, report);
   }
+}
+
+function isSigned(title: string): boolean {
+  const [name = ''] = NAMES[0]?.exec(title.slice(0, 300))?.[1]?.split(/ ?[,/&] ?| and /) ?? [];
+  return /^@[\w-]+$/.test(name) || (isFullName(name) && !CODE.test(name));
 }
 
 /** The names in each of the places of `NAMES`; a place without any has one that is nobody's. */
@@ -98,9 +109,11 @@ function compareText({ draft, duration, presenters }: Item, source: ItemSource, 
   for (const { line, text } of lines.slice(0, 3)) {
     if (!duration && ONLY_LENGTH.test(text))
       report.find('duration', line, text, { key: 'import.finding.lengthInText' });
-    if (presenters.length === 0 && PRESENTER.test(text))
-      report.find('structure', line, text, { key: 'import.finding.nameInText' });
   }
+  // Further down, a speaker or a lead may be another event's.
+  const named = lines.find(({ text }, i) => PRESENTER.test(text) && (i < 3 || /^present/i.test(text)));
+  if (named && presenters.length === 0)
+    report.find('structure', named.line, named.text, { key: 'import.finding.nameInText' });
   const timed = (duration ? [] : lines).filter(
     ({ text }) => isPlanned(text) && (!source.isMinutes || readAgendaLine(text).duration !== ''),
   );
@@ -108,16 +121,31 @@ function compareText({ draft, duration, presenters }: Item, source: ItemSource, 
     report.find('structure', line, text, { key: 'import.finding.unreadTopic' });
 }
 
-/** Items above the agenda's section and, unless they are minutes, below it. */
+/**
+ * Items above the agenda's section, and those below it. In minutes, these may be topics that came up, unless the agenda's own
+ * items have no minutes, or one that has none is named alike.
+ */
 function outsideAgenda(items: readonly Item[], { headings, isMinutes }: ItemSource): Item[] {
   const [own, second] = headings.filter(({ text }) => isAgendaHeading(text));
   if (!own || second) return [];
   const end = headings.find(({ line, level }) => line > own.line && level <= own.level)?.line ?? Infinity;
   const inside = items.filter(({ draft }) => draft.line > own.line && draft.line < end);
-  if (inside.length < 2) return [];
-  return items.filter(
-    ({ draft, minutes }) =>
-      draft.line < own.line ||
-      (draft.line >= end && !isMinutes && !minutes.content.some((one) => 'content' in one)),
-  );
+  const bare = inside.filter(({ draft }) => draft.minutes.length === 0).slice(0, 100);
+  const isAlike = ({ title }: Item): boolean => bare.some((one) => sharesWords(one.title, title));
+  if (inside.length < 2) return items.filter((item) => item.draft.line >= end && isAlike(item));
+  const isHeaded = headings.some(({ line }) => line > own.line && line < end);
+  const isUnminuted = !isHeaded && inside.every(({ draft }) => draft.minutes.length === 0);
+  const isStray = (item: Item): boolean =>
+    isMinutes
+      ? isAlike(item) || (isUnminuted && !USUAL_END.test(fold(item.title)))
+      : !item.minutes.content.some((one) => 'content' in one);
+  return items.filter((item) => item.draft.line < own.line || (item.draft.line >= end && isStray(item)));
+}
+
+/** Whether one title has all the longer words of the other. */
+function sharesWords(one: string, other: string): boolean {
+  const [few = [], many = []] = [one, other]
+    .map((title) => fold(title.slice(0, 200).replace(/\(.*/, '')).match(/(?<!\p{L})\p{L}{4,5}/gu) ?? [])
+    .sort((a, b) => a.length - b.length);
+  return few.length > 0 && few.every((word) => many.includes(word));
 }

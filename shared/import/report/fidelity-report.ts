@@ -64,7 +64,7 @@ export interface Finding {
   readonly message: string;
   /** What to take instead, ready to be applied. */
   readonly suggestion?: string;
-  /** A doubt that rests on the file's name alone. It is told, not asked. */
+  /** A weak doubt, such as one that rests on the file's name alone. It is told, not asked. */
   readonly isHint?: true;
 }
 
@@ -139,6 +139,7 @@ const TOLD: readonly MessageKey[] = [
   'import.finding.separateOutcomes',
   'import.finding.shortName',
   'import.finding.unlisted',
+  'import.finding.vagueTitle',
 ];
 
 /** True where the user has something to decide. The other findings only tell what was done, or what the document lacks. */
@@ -190,6 +191,8 @@ export interface ReportDraft {
   find(kind: FindingKind, line: number | null, text: string, reason: Message, suggestion?: string): void;
   /** Like `find`, for what `isHint`. */
   hint(kind: FindingKind, line: number | null, text: string, reason: Message): void;
+  /** Makes hints of the findings so far that are `isWeak`. */
+  soften(isWeak: (finding: Finding) => boolean): void;
   read(line: number, text: string, as: string): void;
   /** Gives lines their role. */
   assign(kind: LineKind, lines: readonly string[], made?: string): void;
@@ -210,6 +213,10 @@ export function draftReport(origins: Origin[] = []): ReportDraft {
     },
     hint(kind, line, text, reason) {
       findings.push({ ...createFinding(kind, line, text.trim(), reason), isHint: true });
+    },
+    soften(isWeak) {
+      for (const [index, finding] of findings.entries())
+        if (isWeak(finding)) findings[index] = { ...finding, isHint: true };
     },
     read(line, text, as) {
       if (text.trim() !== '') readings.push({ line, text: text.trim(), as });

@@ -79,6 +79,9 @@ export function readAgenda(
   /** That of the heading "Agenda" while under it, where subheadings may be its entries; else 0. */
   let listingLevel = 0;
   let isNumbered = false;
+  /** While the numbers only rise, an entry that repeats a title is an item of its own. */
+  let isRising = false;
+  let highest = 0;
   /** One or two paragraphs with a time may only state the hours of a list. */
   const isTimed =
     parts.filter(
@@ -147,7 +150,8 @@ export function readAgenda(
     }
     const item = { ...named, number, title: minute + named.title };
     const key = topicKey(named.title);
-    const isRenumbered = isNumbered && blockLevel === 0 && item.duration === '' && builder.days.length === 1;
+    const isRenumbered =
+      isNumbered && !isRising && blockLevel === 0 && item.duration === '' && builder.days.length === 1;
     const same = isHeading || inMinutes || isRenumbered ? listed.get(key) : undefined;
     if (same && (item.start === null || item.start === same.start)) {
       listed.delete(key);
@@ -281,9 +285,11 @@ export function readAgenda(
     if (kind === 'moderators') builder.startModerators(first.nodes, line);
     else if (kind === 'day') builder.addDay(readDayLabel(first.text), line);
     else if (kind === 'item') {
+      const number = Number(/^\d\d?(?=[.)]?(?: |$))/.exec(entry.label || first.text)?.[0]);
+      isRising = number > highest;
+      if (number) highest = isRising ? number : Number.POSITIVE_INFINITY;
       const text = topic(first.nodes, line, false);
       for (const node of rest) text.push(node);
-      const number = Number(/^\d\d?(?=[.)]?(?: |$))/.exec(entry.label || first.text)?.[0]);
       if (number) numbered.set(number, text);
       last = entry.listed || /\d/.test(first.text) ? text : null;
     }

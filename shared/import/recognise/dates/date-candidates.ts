@@ -25,6 +25,8 @@ const HELD =
   /\b(?:held|met|meeting on|took place|convened|call(?:ed)? to order|meeting (?:was )?opened)\b|sitzung (?:vom|am)|\bfand am|\btenue\b|\bréunie?s?\b|celebrad[ao]/i;
 const OWN_DATE =
   /^(?:\w{3,6}day(?=, .{6,20}\d{4} [–—-] \d)|date|datum|fecha|(?:meeting )?minutes|protokoll|compte.rendu|acta)\b.{0,60}$/i;
+const GATHERING =
+  /\b(?:meeting|call|tele?con\w*|agenda|minutes)\b|sitzung|treffen|versammlung|r[eé]uni[oó]n/i;
 const NEXT_HEADING = /^.{0,30}\b(?:next meeting|nächste[rs]? \S+|prochaine réunion|próxima reunión):?$/i;
 export const OTHER_MEETING: RegExp =
   /\b(?:next|last|previous|prior|due|by \d|approv|adopt|confirm|true record|nächste|letzte|prochaine|précédente|próxima|anterior)/i;
@@ -75,6 +77,17 @@ function inHead({ page, resolve }: PlacedPage): Candidate[] {
   });
 }
 
+/** The only heading that names a meeting with its date, wherever it stands. */
+function inHeading({ page, resolve }: PlacedPage): Candidate[] {
+  const found = page.parts.flatMap((part): Candidate[] => {
+    if (part.kind !== 'heading' || part.corrected || part.text.length > 200) return [];
+    const { line, text } = part;
+    const date = GATHERING.test(text) && !OTHER_MEETING.test(text) && datesOf(text, resolve).first;
+    return date ? [{ date, line, text, doubt: 'import.finding.dateFromLine' }] : [];
+  });
+  return found.length === 1 ? found : [];
+}
+
 /** Any date above the agenda. One in a sentence may be about something else. */
 function inOpening({ parts }: PlacedPage, resolve?: ResolveDate): Candidate[] {
   const opening = parts.slice(0, 8).flatMap(({ zone, part }) => (/other|logistics/.test(zone) ? part : []));
@@ -122,7 +135,9 @@ export function linesOfDate({ page, parts, corrected }: PlacedPage, date: Calend
 export function fallbackDate(stated: readonly Candidate[], placed: PlacedPage): Candidate | undefined {
   const { page, fileName, resolve } = placed;
   const named = () => [...inName(page.title, resolve), ...inName(fileName, resolve)];
-  return stated[0] ?? inHead(placed)[0] ?? named()[0] ?? inOpening(placed, resolve)[0];
+  return (
+    stated[0] ?? inHead(placed)[0] ?? named()[0] ?? inOpening(placed, resolve)[0] ?? inHeading(placed)[0]
+  );
 }
 
 /** The full stop in "31. Mai" ends none. */

@@ -27,7 +27,7 @@ export interface PageDates {
 export const LONGEST_MEETING = 6;
 const LONGEST_LINE = 2000;
 const FILLER = new RegExp(
-  `\\b${WEEKDAY}|\\b(?:to|from|at|until|and|on|through|um|von|bis|uhr|den|le|de|a las)\\b|à|[^\\p{L}\\p{N}]+`,
+  `\\b${WEEKDAY}|\\b(?:to|from|at|until|and|on|through|um|von|bis|uhr|de[nm]|le|de|a las)\\b|à|[^\\p{L}\\p{N}]+`,
   'giu',
 );
 const ZONE = /\b[A-Z][A-Za-z]+(?:\/[A-Z][A-Za-z_-]+){1,2}\b|\bUTC\b(?! ?[+−-] ?\d)/;

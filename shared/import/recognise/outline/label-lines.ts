@@ -163,7 +163,9 @@ function applies(label: Label, line: NodeLine, next: NodeLine | undefined, aroun
 function continues(zone: Zone, line: NodeLine, last?: NodeLine): boolean {
   if (last?.listed) return line.listed;
   // One line names the chair or the note-taker.
-  if (last && (zone === 'moderators' || zone === 'note-taker')) return false;
+  // After an empty "Scribe:", the next label of the form is no name.
+  const isOffice = zone === 'moderators' || zone === 'note-taker';
+  if (isOffice && (last || (!line.listed && /^[^\s:]{2,20}: /.test(textOf(line.nodes))))) return false;
   if (PEOPLE_ZONES.includes(zone))
     return listsPeople(line) && !(last && line.listed && personEntries(last).length > 0);
   if (zone === 'agenda') return line.listed || isPlanned(textOf(line.nodes));
@@ -172,6 +174,11 @@ function continues(zone: Zone, line: NodeLine, last?: NodeLine): boolean {
 
 const WITHOUT_COLON =
   /^((?:\w+ ){0,2}(?:present|attendees|in attendance|apologies|absent))(?: ?[–—]| -| were) /i;
+/** A template's request makes a label long: "Present (add your name and your team below):" */
+const WITH_REQUEST = /^([^:(]{2,30}?) ?\([^()]{40,200}\) ?:(?= \S)/;
+/** A sentence that leads into the agenda's list. */
+export const OPENS_AGENDA: RegExp =
+  /^(?:(?:the|our) (?:proposed |draft )?agenda (?:for [^.:]{1,40} )?(?:is|will be)(?: as follows)?|auf der tagesordnung steh[^.:]{1,40}|[^.:]{0,60}\b(?:folgende[rn]? tagesordnung|following agenda|ordre du jour (?:est le )?suivant|siguiente orden del día)) ?:$/i;
 const LED_BY = /^(?:the|this) (?:meeting|call|session) was (?:led|chaired|moderated|facilitated) by /i;
 
 export function labelOf({ nodes }: Pick<NodeLine, 'nodes'>): Label | null {
@@ -180,6 +187,7 @@ export function labelOf({ nodes }: Pick<NodeLine, 'nodes'>): Label | null {
   const [head = '', name = ''] = ledBy
     ? [ledBy, ledBy.trim()]
     : (WITHOUT_COLON.exec(text) ??
+      WITH_REQUEST.exec(text) ??
       /^([^:]{2,60}?(?::in(?:nen)?\b)?) ?(?::(?!\/\/|\d\d\b|in(?:nen)?\b)-?|$)/.exec(text) ??
       []);
   const zone = ledBy ? 'moderators' : zoneOf(name);
@@ -196,6 +204,7 @@ export function labelOf({ nodes }: Pick<NodeLine, 'nodes'>): Label | null {
   const closing =
     /(?<=[.!] )[^.!:]{2,40}(?=:$)|(?<= were )(?:present|in attendance)(?=:$)/.exec(text.slice(-50))?.[0] ??
     '';
+  if (OPENS_AGENDA.test(text)) return { zone: 'agenda', name: 'Agenda', text: '', value: [] };
   return zoneOf(closing) === 'attendees' ? { zone: 'attendees', name: closing, text: '', value: [] } : null;
 }
 

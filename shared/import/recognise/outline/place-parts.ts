@@ -40,6 +40,9 @@ const HEAD_FACTS: readonly (Zone | null)[] = ['next', 'date', 'place', 'join', '
 /** In Quorum's own exports, a numbered heading is an item, whatever its title. */
 const isNumbered = ({ heading }: Section): boolean => /^\d+\.[\d.]* /.test(heading.text);
 
+const isDiscussion = ({ heading, body }: Section): boolean =>
+  body.length === 0 && /^discussions?$/i.test(heading.text);
+
 interface Scope {
   /** `other` at the top, `agenda` within the agenda or the minutes, else the section of facts around. */
   readonly zone: Zone;
@@ -104,6 +107,15 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft, isOw
         open('block', true, isFact);
       else item(section);
     } else if (!isOwn && items > 1 && heading.level === itemLevel && HEAD_FACTS.includes(zone)) item(section);
+    // Beside other topics, "Discussions" groups those below it, and is not the start of the minutes.
+    else if (
+      !isOwn &&
+      !isListed &&
+      heading.level === itemLevel &&
+      children.length > 1 &&
+      isDiscussion(section)
+    )
+      open('block', true, isFact);
     else if (zone === 'contents') {
       const text = [heading, ...body].map(partText).join(' ');
       report.find('contents', heading.line, text, CONTENTS);

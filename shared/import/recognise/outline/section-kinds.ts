@@ -3,7 +3,8 @@
 import { findDates } from '../../../grammar/dates.ts';
 import { itemKind } from '../../../grammar/item-kind.ts';
 import { readTime } from '../../../grammar/times.ts';
-import { isElement, textOf } from '../../tree/html-text.ts';
+import { isBlank, isElement, textOf } from '../../tree/html-text.ts';
+import type { HtmlNode } from '../../tree/html-tree.ts';
 import { type BodyPart, bodyLines, listEntries, partText, type Section } from '../../tree/sections.ts';
 import { isPlanned, topicKey } from '../agenda/item-line.ts';
 import { zoneOfTable } from '../columns.ts';
@@ -20,11 +21,24 @@ export function zoneOfSection(section: Section, around: Zone): Zone | null {
   const { heading, body } = section;
   const named = readDayLabel(heading.text) || isPlanned(heading.text) ? null : zoneOf(heading.text);
   if (around === 'next' && (named === 'date' || named === 'place')) return around;
+  if (named === null && around === 'other' && pointsElsewhere(section)) return 'logistics';
   const inherits =
     around !== 'other' && around !== 'agenda' && body.length > 0 && readDayLabel(heading.text) === null;
   const zone =
     named ?? (inherits && (PEOPLE_ZONES.includes(around) || around === 'logistics') ? around : null);
   return zone !== null && fits(section, zone, around === 'agenda') ? zone : null;
+}
+
+const RECORDS =
+  /^(?:(?:meeting|useful|video|call) )?(?:transcripts?|recordings?|links|resources|references)$/;
+
+/** A section such as "Recording" that has nothing but links. */
+function pointsElsewhere({ heading, body, children }: Section): boolean {
+  if (children.length > 0 || !RECORDS.test(labelKey(heading.text)) || /^\d/.test(heading.text)) return false;
+  const lines = bodyLines(body);
+  const isLink = (node: HtmlNode): boolean =>
+    isBlank([node]) || isElement(node, 'a') || (isElement(node, 'p') && node.children.every(isLink));
+  return lines.length > 0 && lines.every(({ nodes }) => nodes.every(isLink));
 }
 
 function fits({ heading, body, children }: Section, zone: Zone, inAgenda: boolean): boolean {

@@ -15,7 +15,7 @@ import { LABEL, USUAL_TOPIC } from '../doubt-words.ts';
 import { CLOSING, type Zone, zoneOf } from '../vocabulary.ts';
 import { isCode, LABELLED_TITLE, STAMP } from './find-title.ts';
 import { TOPIC } from './forms.ts';
-import { holdsRoll, labelOf, PEOPLE_ZONES } from './label-lines.ts';
+import { holdsRoll, labelOf, OPENS_AGENDA, PEOPLE_ZONES } from './label-lines.ts';
 
 export interface Line extends NodeLine {
   readonly text: string;
@@ -38,7 +38,7 @@ const FACT = /^[^:\d]+: \d[\d .:/-]*(?:[ap]\.?m\.?)?$/i;
 export function findTitles(lines: readonly Line[], start: number): Map<Line, string> {
   const repeats = countRepeats(lines);
   const { titles, entries } = markedLines(lines, start, repeats);
-  const hasAgenda = lines.some(({ text }) => zoneOf(text) === 'agenda');
+  const hasAgenda = lines.some(({ text }) => zoneOf(text) === 'agenda' || OPENS_AGENDA.test(text));
   const run = numberedRun(
     lines.filter((line) => (line.kind === 'paragraph' || line.listed) && !entries.has(line)),
   );
@@ -104,7 +104,9 @@ function markedLines(lines: readonly Line[], start: number, repeats: readonly nu
     if (SECTIONS.includes(own)) return !nodes.some((node) => isElement(node, 'a'));
     if (listed.has(topicKey(text))) return true;
     const isMarked = lead === text || TOPIC.test(text) || (CAPITALS.test(text) && zone !== 'attendees');
-    const isPlaced = i > 0 || !isDateLine(text) || lines.slice(1).some((one) => isDateLine(one.text));
+    // The only date, with its time, says when the meeting is, and opens no day.
+    const isWhen = isDateLine(text) && (i === 0 || (titles.size === 0 && /\d:\d\d/.test(text)));
+    const isPlaced = !isWhen || lines.some((one) => one !== line && isDateLine(one.text));
     return (
       isMarked && isPlaced && own === null && !/[.,;!]$|^(?:[a-z]|[ivx]+)[.)] /.test(text) && mayBeTitle(line)
     );
@@ -136,6 +138,7 @@ function mayBeTitle({ nodes, text }: Line): boolean {
   if (
     markerOf(text) ||
     isCode(text) ||
+    /^https?:\S+$/.test(text) ||
     (STAMP.test(text) && !/\d/.test(text)) ||
     LABELLED_TITLE.test(text) ||
     (text.length < 50 && readVote(text, 'far'))

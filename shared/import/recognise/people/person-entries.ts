@@ -189,6 +189,8 @@ function entryOf(written: string, isMarked = false): PersonEntry {
       (HANDLE.test(name) && /\p{L}/u.test(name)) ||
       isPlain) &&
     !NO_NAME.test(name) &&
+    // "@ann chaired, and @bo wrote." is a sentence.
+    !(/^@\S+ \p{Ll}/u.test(words) && /^\S+ \p{Ll}+(?:ed|ook)\b/u.test(name)) &&
     !/^\S+:(?: [Nn]one)?$|^\S+, (?:the|an?|we|it|there|no) (?:.{0,80} )?(?:is|are|was|were) /.test(text) &&
     zoneOf(name) === null &&
     !marker?.label.includes(':');
