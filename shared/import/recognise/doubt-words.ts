@@ -21,7 +21,7 @@ const TASK = anyOf(
 const WILL =
   /(?<![\p{L}'’]|\b(?:[Tt]he|[Aa]) )(\p{Lu}[\p{L}-]{0,30})\)?(?:(?: (?:will|shall|is to|is going to|(?<!We |All )agreed to|said (?:that )?s?he would)|(?<=^(?:\S+ (?:and|&) )?\S+(?<!ed|ing|s|ion|ment)) to) (?!be (?!\w+ing )|(?:not|have|the|an?|me|us|this|that|all|our|need|require|probably|likely|hopefully|never)\b)|( (?:to|should|needs to|wird|soll|macht|va|doit|debe|\p{Ll}{0,20}(?:era|ira|dra|rá))|: will) )\p{Ll}/gu;
 const NOBODY =
-  /^(?:It|This|That|There|These|They|Which|What|How|Due|Need|Want|Up|Back|Welcome|Vote|Call|Members|Move|Link|Request|Proposal|Similar|Agenda|Remember|Continue|Like|Change|Try|Plan|Hope|Good|Nice|Hard|Easy|Time|Not|Where|When|Whether|Desire|Intent|Goal|Idea|Aim|Able|Prior|According|Thanks|Feedback|Another|Better|Best|OK|Simple|Important|Happy|Free|Ready|Open|Close|Way|Option|Point|Things?|Plans|\w+(?:[ai]ble|[st]ion|ment|ing|ility|ful|[ct]ally|[ts]ely|[cn]tly))$/;
+  /^(?:It|This|That|There|These|They|Which|What|How|Due|Need|Want|Up|Back|Welcome|Vote|Call|Members|Move|Link|Request|Proposal|Similar|Agenda|Remember|Continue|Like|Change|Try|Plan|Hope|Good|Nice|Hard|Easy|Time|Not|Where|When|Whether|Desire|Intent|Goal|Idea|Aim|Able|Prior|According|Thanks|Feedback|Another|Better|Best|OK|Simple|Important|Happy|Free|Ready|Open|Close|Way|Option|Point|Things?|Plans|Consent|Access|Response|Return|\w+(?:[ai]ble|[st]ion|ment|ing|ility|ful|[ct]ally|[ts]ely|[cn]tly))$/;
 /** "(AL)", "(AL / BE)" or "[Ann]" at the end. */
 const OWNER = /\S+ \S+ \S+ [([](\p{Lu}[\p{L} ]{1,30}?)(?: ?[/&,] ?[\p{L} ]{2,30}){0,4}[)\]][.,;]?$/u;
 

@@ -150,11 +150,15 @@ export function reportDoubts(
       !words.FORMALITY.test(key);
     // A number or a duration says that the author meant it as an item, however short or long it is.
     const isMeant = timed.has(topic) || counted.has(key);
-    const isOdd =
-      again || words.DETAIL.test(key) || (!isMeant && (isBare || /^.{50,}[.…]$|^.{140}/.test(topic)));
-    if (isOdd && !pauses.has(topic) && !named.get(key)?.part.corrected)
-      warn('import.finding.oddTopic', topic, named.get(key)?.line);
+    const isOdd = again || words.DETAIL.test(key) || (!isMeant && /^.{50,}[.…]$|^.{140}/.test(topic));
+    const { part, line } = named.get(key) ?? {};
+    // Among many headings, one without text is more often a topic on which nothing was said.
+    const isQuiet = topics.length > 3 && topic !== topics[0] && part?.kind === 'heading' && !part.isGuessed;
+    tell = !isOdd && isQuiet ? report.hint : doubt;
+    if ((isOdd || (isBare && !isMeant)) && !pauses.has(topic) && !part?.corrected)
+      warn('import.finding.oddTopic', topic, line);
   }
+  tell = doubt;
   // An agenda that lists the same words confirms a guess.
   const mentions = Map.groupBy(lines, ({ text }) => headOf(text));
   const guess = lines.find(

@@ -24,7 +24,7 @@ const NO_START =
   /\b(?:end(?:ed|s)?|clos(?:ed?|ing)|adjourn|finish|ende|fin|deadline|updated|edited|modified|created|posted)\b|\d:\d\d:\d\d/;
 /** Times that the importer does not read: "at noon", "1520-1720", "1400 UTC". */
 const UNREAD_TIME =
-  /\b(?:at|12) (?:noon|midday)\b|(?<![\w/.-])(?!(?:19|20)\d\d ?[-–] ?20[1-3]\d)(?:[01]\d|2[0-3])[0-5][05](?: ?[-–] ?(?:[01]\d|2[0-3])[0-5][05](?![\d-])| ?(?:utc|gmt|hrs|hours|z)\b)/;
+  /\b(?:at|12) (?:noon|midday)\b|(?<![\w/.-])(?!20\d\d ?[-–] ?20\d\d)(?:[01]\d|2[0-3])[0-5][05](?: ?[-–] ?(?:[01]\d|2[0-3])[0-5][05](?![\d-])| ?(?:utc|gmt|hrs|hours|z)\b)/;
 /** Each matches text that ends with the name of its day, from Sunday on. */
 const WEEKDAYS = [
   'sun|sunday|sonntag|dimanche|domingo',

@@ -114,7 +114,7 @@ export function createMotionReader(context: TextContext): MotionReader {
     const pieces: (RichBlock | readonly RichInline[])[] = [];
     let done = 0;
     // "9.1 Budget: approved" is a minute of its own, and no second result of the motion above.
-    if (open && isSettled(open) && /^\d{1,3}\.\d{1,2}\.? \p{Lu}/u.test(text)) close();
+    if (open?.verdicts.length && /^\d{1,3}\.\d{1,2}\.? \p{Lu}/u.test(text)) close();
     sentencesOf(text, isPerson).forEach(({ from: start, to: end, sentence, said }, i, all) => {
       if (open && isAmendment(open, sentence, said)) return;
       if (open) open.distance += 1;

@@ -68,17 +68,23 @@ test.each([
   [`${HEAD}## Agenda and talk\n\n- Songs\n- Bus\n\n${TOPICS}`, 'unreadAgenda: Agenda and talk'],
   [`${HEAD}## Agenda\n\n- Robes\n- Tour\n\n## Our sponsors\n\nA bakery.`, 'outsideAgenda: Our sponsors'],
   [
-    `${HEAD}## Agenda\n\n- Robes\n- Tour\n\n## Robes\n\nWorn.\n\n## Tour notes\n\nBooked.`,
+    `${HEAD}## Agenda\n\n- Robes\n- Tour\n  - by bus\n\n## Robes\n\nWorn.\n\n## Tour notes\n\nBooked.`,
     'outsideAgenda: Tour notes',
   ],
-  [`${HEAD + TOPICS}- Action items\n- Somebody books the bus`, 'unreadActions: Action items'],
+  [
+    `${HEAD + TOPICS}Action: Per to pay\n\n- Action items\n- Somebody books the bus`,
+    'unreadActions: Action items',
+  ],
   [`${HEAD + TOPICS}## Homework\n\nLearn the second verse`, 'unreadActions: Homework'],
   [`${HEAD + TOPICS}Vote: on the blue robes`, 'unreadDecisions: Vote: on the blue robes'],
   [`${HEAD + TOPICS}- For: 7\n- Against: 1`, 'unreadDecision: For: 7'],
   [`${HEAD + TOPICS}It is far.\n\nIt is dear.\n\nPresented by: Ida`, 'nameInText: Presented by: Ida'],
   [`${PLAN}1900-2030 Main hall\n\n${TOPICS}`, 'otherStart: 1900-2030 Main hall'],
   [`${PLAN}We meet at noon.\n\n${TOPICS}`, 'otherStart: We meet at noon.'],
-  [`${PLAN}- Robes (Ida Voss, Musical Director) 5 min\n- Tour 5 min`, 'oddName: Musical Director'],
+  [
+    `${PLAN}## Agenda\n\n- Robes (Ida Voss, Musical Director) 5 min\n- Tour 5 min`,
+    'oddName: Musical Director',
+  ],
 ])('%j has the finding %j', (text, finding) => {
   expect(questions(text)).toEqual([finding]);
 });
@@ -99,6 +105,8 @@ test.each([
   `${HEAD + FOUR}Choices:\n\n1. Heat it\n2. Leave it`,
   `${HEAD + TOPICS}Better to wait for spring.\n\nThe boiler will need a part.`,
   `${HEAD + TOPICS.replace(/## /g, () => '## 1. ').replace('1. Tour', '2. Tour')}## 3. Piano`,
+  `${HEAD + FOUR}## Music stands`,
+  `---\ntitle: Choir minutes, 3 March 2026\ndate: 2026-03-08\n---\n\nPresent: Ida Voss, Per Dahl\n\n${TOPICS}`,
   `${HEAD}Tellers: Ida, Per\n\n${TOPICS}`,
   `# Minutes\n\n${DATE}Present: Ida Voss, Per Dahl\n\n${TOPICS}`,
 ])('%j has no question', (text) => {

@@ -200,8 +200,12 @@ export function reportOtherDates(
     ...others,
     ...loose.filter(({ doubt }) => !doubt),
   ]) {
+    // Front matter with a later date says when the page was published.
+    const isPublished =
+      date > (usedDate ?? '') && parts.some(({ part }) => 'isMetadata' in part && part.line === line);
+    const tell = isPublished ? report.hint : report.find;
     if (usedDate && !known.has(date))
-      report.find('date', line, text, message('import.finding.otherDate', { otherDate: date, usedDate }));
+      tell('date', line, text, message('import.finding.otherDate', { otherDate: date, usedDate }));
     known.add(date);
   }
 }
