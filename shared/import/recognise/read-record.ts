@@ -220,7 +220,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   );
   const written = linesOfParts(page.parts);
   comparePeople(record, written, report);
-  softenProse(record, report);
+  softenProse(record, placed, report);
   if (isRecord) compareOutcomes(items, written, report);
   return record;
 }

@@ -2,12 +2,16 @@
 
 import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
 import { collectRegisters, linesIn, plainText } from '../../domain/registers/registers.ts';
-import { NO_OUTCOME } from '../../grammar/markers.ts';
+import { markerOf, NO_OUTCOME } from '../../grammar/markers.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import type { RichBlock } from '../../text/rich-text.ts';
 import { fold, labelKey } from '../recognise/label-key.ts';
+import type { PlacedPage } from '../recognise/placed-part.ts';
 import { zoneOf } from '../recognise/vocabulary.ts';
+import { contains } from '../tree/html-text.ts';
+import { nodesOfPart } from '../tree/line-ids.ts';
 import { isQuestion, type ReportDraft, type WrittenLine } from './fidelity-report.ts';
+import { linesOfParts } from './written-lines.ts';
 
 const LABELS: readonly (readonly [MessageKey, RegExp])[] = [
   [
@@ -90,8 +94,15 @@ export function compareOutcomes(
  * Prose that sounds like a task is only told where the author marks action items, and did not mark this one, or where it names
  * none of the people who are listed.
  */
-export function softenProse(record: MeetingRecord, report: ReportDraft): void {
-  const hasMarked = collectRegisters(record).actions.length > 0;
+export function softenProse(record: MeetingRecord, { page, parts }: PlacedPage, report: ReportDraft): void {
+  // What the user marks in the review leaves the other lines open.
+  const hasMarked =
+    collectRegisters(record).actions.length > 0 &&
+    (parts.some(({ zone, part }) => zone === 'actions' && !part.corrected) ||
+      linesOfParts(page.parts).some(
+        ({ text }) => markerOf(text)?.kind === 'action' || zoneOf(text) === 'actions',
+      ) ||
+      page.parts.flatMap(nodesOfPart).some((node) => contains(node, ({ tag }) => tag === 'input')));
   const names = new Set(record.people.flatMap(({ name }) => wordsOf(name)));
   const isListed = record.people.filter(({ kind }) => kind === 'attendee').length > 1;
   report.soften(({ reason, text }) => {

@@ -47,11 +47,14 @@ test('the date is taken from a later heading that names the meeting', () => {
 test.each([
   '## Next actions\n\n- Per: book the bus',
   '## Job list\n\n| Person | Item |\n|-|-|\n| Per | book the bus |',
-  'Action item for Per: book the bus',
-  '**Action items:** @Per will book the bus',
 ])('%j gives an action item', (text) => {
   expect(actionLines(read(HEAD + TOPICS + text).record)).toEqual(['open Per Dahl: book the bus | null']);
 });
+
+test.each(['Action item for Una: book the bus', '**Action items:** @Una will book the bus'])(
+  '%j gives an action item to somebody who is not listed',
+  (text) => expect(actionLines(read(HEAD + TOPICS + text).record)).toEqual(['open Una: book the bus | null']),
+);
 
 test.each([
   '## Present\n\n- Ida Voss\n- Per Dahl\n\n@ivoss chaired, and @pdahl wrote.',
@@ -122,4 +125,11 @@ test.each([
   expect(findings.filter(({ reason }) => reason.key.endsWith('unreadAction')).map(isQuestion)).toEqual([
     isAsked,
   ]);
+});
+
+test('marking one line as an action item leaves the question about another', () => {
+  const corrections = [{ role: 'action', by: 'text', values: ['Ida will'] }] as const;
+  const text = `${HEAD + TOPICS}Ida will ask the school.\n\nPer will book the bus.`;
+  const { report } = importText('choir.md', text, { ...importOptions('UTC' as TimeZone), corrections });
+  expect(report.findings.filter(isQuestion).map(({ text }) => text)).toEqual(['Per will book the bus.']);
 });
