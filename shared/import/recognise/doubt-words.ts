@@ -92,4 +92,4 @@ export const ODD_NAME: RegExp =
 export const ANY_MINUTES: RegExp =
   /^(?:\P{L}|\b(?:meeting|minutes|notes|log|of|for|from|the|on|protokoll|sitzung|vom|compte|rendu|reunion|du|de|acta)\b)*$/u;
 export const ODD_TITLE: RegExp =
-  /\.(?:docx?|odt|rtf|pdf|txt|html?|md)$|^[%#=*]+ |^#+(?!\d{1,3}\b)|^[<{`]|:$| (?:of|the|de|der)$| (?:was|were) |\btemplate\b|minutes,? (?:approved|adopted)|^\w+ = |^(?:untitled|page \d|microsoft word)|^(?:chair\w*|secretary|present|date|time|location|vorsitz|datum|lieu|fecha|lugar) ?:/i;
+  /\.(?:docx?|odt|rtf|pdf|txt|html?|md)$|^[%#=*]+ |^#+(?![#\w-]+:|\d{1,3}\b)|^[<{`]|:$| (?:of|the|de|der)$| (?:was|were) |\btemplate\b|minutes,? (?:approved|adopted)|^\w+ = |^(?:untitled|page \d|microsoft word)|^(?:chair\w*|secretary|present|date|time|location|vorsitz|datum|lieu|fecha|lugar) ?:/i;
