@@ -145,7 +145,10 @@ function outsideAgenda(items: readonly Item[], { headings, isMinutes }: ItemSour
 /** Whether one title has all the longer words of the other. */
 function sharesWords(one: string, other: string): boolean {
   const [few = [], many = []] = [one, other]
-    .map((title) => fold(title.slice(0, 200).replace(/\(.*/, '')).match(/(?<!\p{L})\p{L}{4,5}/gu) ?? [])
+    .map(
+      (title): string[] =>
+        fold(title.slice(0, 200).replace(/\(.*/, '')).match(/(?<!\p{L})\p{L}{4,5}/gu) ?? [],
+    )
     .sort((a, b) => a.length - b.length);
   return few.length > 0 && few.every((word) => many.includes(word));
 }
