@@ -50,11 +50,13 @@ test('from the text through the whole meeting and back, replacing on the way', a
   await bar().getByRole('button', { name: 'Whole words' }).click();
 
   await press(shortcut('replace'));
+  // "Zébras" is spelled differently.
+  await expect.poll(count).toBe('1 of 2');
   await bar().getByRole('textbox', { name: 'Replace with' }).fill('horse');
   await bar()
     .getByRole('button', { name: /^Replace all 2/ })
     .click();
-  await page.locator('[data-toasts]').getByText('2 replaced. 1 skipped in longer words').waitFor();
+  await expect.poll(count).toBe('0 of 0');
   await press('Escape');
   await bar().waitFor({ state: 'detached' });
   // The caret is where it was, behind "Zebr".
@@ -162,10 +164,10 @@ test('typing leads to the first match but opens no confidential item, and Enter 
   await expect.poll(count).toBe('1 of 1');
 
   await field.fill('Ann');
-  await expect.poll(count).toBe('1 of 4');
+  await expect.poll(count).toBe('1 of 3');
   await bar().getByRole('textbox', { name: 'Replace with' }).fill('Anne');
   await press('Enter', 'Enter');
-  await expect.poll(count).toBe('3 of 4');
+  await expect.poll(count).toBe('1 of 1');
   await press('Enter', 'Enter', 'Enter', 'Enter');
   expect(await minutes().textContent()).toBe('Anne met Anne, ANNE and Anne at www.example.org now');
   expect(app.problems).toEqual([]);
