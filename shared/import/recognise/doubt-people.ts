@@ -75,7 +75,8 @@ const isUnread = ({ zone, part }: Line): boolean => ['other', 'agenda'].includes
 
 /** The lines that name at least `least` people under the label of `line`. `items` counts the agenda items so far. */
 function namesAt(line: Line, next: readonly Line[], items: number, least: number): readonly Line[] {
-  if (!isUnread(line) || OPENS_AGENDA.test(line.text)) return [];
+  const isListing = 'under' in line && line.label && zoneOf(line.under) === 'agenda';
+  if (!isUnread(line) || isListing || OPENS_AGENDA.test(line.text)) return [];
   if (line.zone === 'other' && dashedLabel(line.text)) return [line];
   const [, label, beside = ''] = /^([^:.,\d]{2,40})(?:: ?(.*))?$/su.exec(withoutCount(line.text)) ?? [];
   if (!label || zoneOf(label)) return [];

@@ -16,7 +16,7 @@ import { type DefaultTitles, ENGLISH_TITLES } from '../default-titles.ts';
 import { readAgendaLines } from '../paste/paste-lines.ts';
 import { compareFacts } from '../report/compare-facts.ts';
 import { compareItems, type ItemSource } from '../report/compare-items.ts';
-import { compareOutcomes, softenProse } from '../report/compare-outcomes.ts';
+import { compareOutcomes, findRepeatedActions, softenProse } from '../report/compare-outcomes.ts';
 import { findFalseItems, findUnreadAgenda } from '../report/compare-outline.ts';
 import { comparePeople } from '../report/compare-people.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
@@ -220,6 +220,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   );
   const written = linesOfParts(page.parts);
   comparePeople(record, written, report);
+  findRepeatedActions(record, report);
   softenProse(record, placed, report);
   if (isRecord) compareOutcomes(items, written, report);
   return record;

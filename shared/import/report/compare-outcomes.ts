@@ -111,3 +111,15 @@ export function softenProse(record: MeetingRecord, { page, parts }: PlacedPage, 
     return hasMarked || (isListed && !words.some((word) => names.has(word) || OFFICE.test(word)));
   });
 }
+
+/** Reports an action item with the assignees of an earlier one, and its words but for their endings. */
+export function findRepeatedActions(record: MeetingRecord, report: ReportDraft): void {
+  const seen = new Set<string>();
+  for (const { action, text } of collectRegisters(record).actions) {
+    const stems = wordsOf(text).map((word) => word.replace(/(?<=\p{L}{3})(?:e?s|e?d|e|ing)$/u, ''));
+    const key = `${action.attrs.assignees} ${stems}`;
+    if (stems.length > 3 && seen.has(key))
+      report.find('action', null, text, { key: 'import.finding.repeatedAction' });
+    seen.add(key);
+  }
+}

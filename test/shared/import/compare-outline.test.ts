@@ -85,6 +85,10 @@ test.each([
   [`${HEAD + TOPICS}- For: 7\n- Against: 1`, 'unreadDecision: For: 7'],
   [`${HEAD + TOPICS}It is far.\n\nIt is dear.\n\nPresented by: Ida`, 'nameInText: Presented by: Ida'],
   [`${PLAN}1900-2030 Main hall\n\n${TOPICS}`, 'otherStart: 1900-2030 Main hall'],
+  [
+    `${HEAD}## Hall\n\nAction: Per to fix the back door\n\n## Keys\n\nAction: Per to fix the back doors`,
+    'repeatedAction: fix the back doors',
+  ],
   [`${PLAN}We meet at noon.\n\n${TOPICS}`, 'otherStart: We meet at noon.'],
   [
     `${PLAN}## Agenda\n\n- Robes (Ida Voss, Musical Director) 5 min\n- Tour 5 min`,
@@ -112,6 +116,7 @@ test.each([
   `${HEAD + TOPICS.replace(/## /g, () => '## 1. ').replace('1. Tour', '2. Tour')}## 3. Piano`,
   `${HEAD + FOUR}## Music stands`,
   `---\ntitle: Choir minutes, 3 March 2026\ndate: 2026-03-08\n---\n\nPresent: Ida Voss, Per Dahl\n\n${TOPICS}`,
+  `${TITLE + DATE}The agenda is:\n\n1. Robes and hats\n2. Oslo\n3. Bergen\n4. Perth`,
   `${HEAD}Tellers: Ida, Per\n\n${TOPICS}`,
   `# Minutes\n\n${DATE}Present: Ida Voss, Per Dahl\n\n${TOPICS}`,
 ])('%j has no question', (text) => {
