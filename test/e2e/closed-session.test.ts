@@ -301,7 +301,7 @@ test('what a reader types at a standing item before next week’s meeting has st
   await next.getByRole('link').first().click();
   await openView(chair, 'Run');
   await row(chair, FOLDED).click();
-  await selectedItem(chair).getByRole('button', { name: 'Add preparation notes' }).waitFor();
+  await chair.getByRole('main').getByRole('button', { name: 'Edit', exact: true }).waitFor();
   await chair.keyboard.type('Sorrel asks.\nYarrow');
   await expectMinutes(chair, /Yarrow/);
   await chair.keyboard.type(' agrees.');
