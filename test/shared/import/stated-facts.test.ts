@@ -55,6 +55,7 @@ test.each([
   ['# Vorstand\n\nProtokoll der Sitzung vom 16. Dezember 2025 um 18 Uhr', 18],
   ['# Board\n\nThe board met on 16 December 2025 and closed at 9pm.', null],
   ['# Board\n\nThe board met on 16 December 2025. The hall opens at 9am.', null],
+  ['# Board\n\nDate: 2025-12-16T18:44:28-05:00', null],
   ['# Release 10.15, 16 December 2025', null],
   ['# Workshop, 16 December 2025 (2h)', null],
 ])('%j starts at hour %s', (head, hour) => {

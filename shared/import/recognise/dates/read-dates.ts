@@ -162,7 +162,8 @@ function openingOf(text: string, gap = ' '): { time: WrittenTime | null; before:
   for (const date of findDates(rest).toReversed()) {
     rest = rest.slice(0, date.index) + gap + rest.slice(date.index + date.length);
   }
-  for (const match of rest.matchAll(/(?<![\d:.])\d{1,2}/g)) {
+  // The offset in "T18:44:28-05:00" is no time.
+  for (const match of rest.matchAll(/(?<![\d:.]|T[\d:.]{5,15}[+-])\d{1,2}/g)) {
     const time = readTime(rest.slice(match.index));
     const before = rest.slice(0, match.index);
     if (time) return { time, before, rest: `${before} ${time.rest}` };
