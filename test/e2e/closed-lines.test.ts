@@ -6,6 +6,8 @@ import { startApp } from './support/app.ts';
 import { appendToMinutes, inviteLink, minutesOf, openView, selectedItem } from './support/meeting.ts';
 import { openSample } from './support/sample-meeting.ts';
 import { button, join } from './support/team.ts';
+import { pickVersion, publishVersion } from './support/versions.ts';
+import { copyLink, startWeekly, WEEKS } from './support/weekly-team.ts';
 
 const [NEWS, FEES] = ['News from the branches', 'Should we end late fees?'];
 const row = (page: Page, name: string) =>
@@ -78,4 +80,32 @@ test('a line that is typed while its item closes stays whole, a guest’s line s
   await question.getByRole('button', { name: 'Put back', exact: true }).click();
   await lines(zeno).toEqual(expect.arrayContaining(['Walnut reports.', 'Medlar objects.']));
   await lines(chair).not.toContain('Medlar objects.');
+});
+
+test('a published version asks about a line that was since moved into a closed session', async () => {
+  const app = await startApp();
+  onTestFinished(() => app.close());
+  await app.context.clock.install({ time: WEEKS[0] });
+  const page = await app.open();
+  await startWeekly(page, '');
+  await button(page, 'Options for Discussion').click();
+  await page.getByRole('menuitem', { name: 'Mark as confidential' }).click();
+  await button(page, 'Share').click();
+  await button(page, 'Make it a closed session').click();
+  await copyLink(page);
+  await openView(page, 'Run');
+  await page.getByLabel('New agenda item').pressSequentially('Roof\n');
+  await row(page, 'Roof').click();
+  await appendToMinutes(page, 'Sloe is leaving.');
+  await publishVersion(page, 1);
+
+  await openView(page, 'Run');
+  await row(page, 'Roof').click();
+  await appendToMinutes(page, '');
+  for (const key of ['Shift+Home', 'Backspace']) await page.keyboard.press(key);
+  await row(page, 'Discussion').click();
+  await selectedItem(page).getByText('What is written here goes only to you.').waitFor();
+  await appendToMinutes(page, 'Sloe is leaving.');
+  await pickVersion(page, 'Version 1');
+  await page.getByText('This line may have moved into a confidential item').waitFor();
 });
