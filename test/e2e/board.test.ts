@@ -131,7 +131,7 @@ test('week 1: the roll call gives a quorum, and everybody sees the same votes', 
   await ada.keyboard.press('Escape');
   await selectWords(minutesOf(ada), 'Pay Cy a fee');
   await ada.keyboard.press('ArrowLeft');
-  await ada.keyboard.press('Backspace');
+  await ada.keyboard.press('ControlOrMeta+Shift+D');
   await sees(ada, 'so its vote was removed');
   await ada.keyboard.press('ControlOrMeta+Z');
   for (const page of [ben, cy]) {
