@@ -6,8 +6,9 @@ import { disputedTitles } from '../../shared/domain/disputes.ts';
 import type { DoubtKind } from '../../shared/domain/doubts/answers.ts';
 import type { BundleHistory } from '../../shared/domain/files/bundle-history.ts';
 import { type DisclosureTest, disclosureTest } from '../../shared/domain/files/confidential-quotes.ts';
-import type { PersonId } from '../../shared/domain/ids.ts';
+import type { ItemId, PersonId } from '../../shared/domain/ids.ts';
 import type { MeetingRecord } from '../../shared/domain/meeting.ts';
+import { findItem } from '../../shared/domain/plan/find-item.ts';
 import type { Instant } from '../../shared/domain/time.ts';
 import { readSensitiveCues } from '../../shared/import/read-transcript.ts';
 import { type CompleteFormat, isRedacted } from '../../shared/publish/export-formats.ts';
@@ -75,8 +76,10 @@ export async function renderOutput(
     warnOfOldLines(oldLinesOf(version?.record ?? meeting.record, meeting.record, options), warn);
     const discloses = options.confidential || command.quotes ? null : await readQuoteTest(meeting);
     const { doubtsIn } = await import('../../shared/publish/redact.ts');
-    for (const { kind, line, print } of doubtsIn(record, { ...options, discloses }))
-      if (print === null) warn(`${DOUBTS[kind]}: ${JSON.stringify(line)}`);
+    for (const { kind, line, owner, print } of doubtsIn(record, { ...options, discloses })) {
+      const title = kind === 'quote' && findItem(record.days, owner as ItemId)?.item.title;
+      if (print === null) warn(`${DOUBTS[kind]}: ${JSON.stringify(title ? `${title} · ${line}` : line)}`);
+    }
     const { bytes, warnings } = await exportCopy(
       format,
       record,

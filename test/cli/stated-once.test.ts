@@ -69,7 +69,7 @@ test('the command line warns of a confidential quote', async () => {
     await renderOutput({ record: readRecord(doc), attachments }, command, NOW, (text) => warnings.push(text));
     return warnings.join();
   };
-  expect(await warningsOf(false)).toMatch(/confidential.*: "He earns too much\."$/);
+  expect(await warningsOf(false)).toMatch(/confidential.*: "Nets · He earns too much\."$/);
   expect(await warningsOf(true)).toBe('');
 });
 
