@@ -29,7 +29,7 @@ function countWakeUps() {
 // The sessions of one process share the tick that each page has for itself.
 test.each([
   { size: 2, wakeUps: 1.6, messages: 3.3 },
-  { size: 10, wakeUps: 1.6, messages: 1.6 },
+  { size: 10, wakeUps: 1.6, messages: 1.5 },
 ])(
   'among $size, an idle page wakes at most $wakeUps times a second, and gets $messages messages on average',
   async ({ size, wakeUps, messages }) => {
