@@ -126,7 +126,7 @@ export function noteLinesBegun(
   }, WRITER);
 }
 
-/** With `wereKept`, the late lines that somebody chose to print instead. */
+/** The late lines that are withheld, or with `wereKept` those that somebody chose to print. */
 export function lateLines(text: SharedText, wereKept = false): readonly LateLine[] {
   const { doc } = text;
   if (!doc || lineStartsOf(doc).size === 0) return [];

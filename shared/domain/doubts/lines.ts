@@ -14,7 +14,7 @@ export interface TextLine {
   readonly owner: string;
   /** The path from that entity: "title", "minutes", or "minutes.href" for the target of a link. */
   readonly field: string;
-  /** Its owner, its field and its number there. It tells nothing of the words. */
+  /** Names the line by its owner, its field and its number there, and tells nothing of its words. */
   readonly place: string;
   readonly isRich: boolean;
   readonly isQuoted: boolean;

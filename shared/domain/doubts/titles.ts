@@ -27,7 +27,7 @@ export function hasDoubtedTitle({ itemTitle = '', of }: TitledRow): boolean {
 }
 
 export interface SecretTitle {
-  /** Of the item or section. */
+  /** The id of the item or section. */
   readonly id: string;
   readonly title: string;
   /** The items that it speaks of, and that are not confidential yet. */

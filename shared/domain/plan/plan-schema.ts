@@ -20,7 +20,7 @@ export interface StoredPlan {
   readonly items: readonly StoredItem[];
 }
 
-/** As many as a meeting can have items. */
+/** A stored plan lists at most as many items as a meeting can have. */
 const MOST_ITEMS = 20_000;
 const MOST_MINUTES = 1_000_000;
 

@@ -6,7 +6,7 @@ import type { AgendaItem } from '../meeting.ts';
 export interface TypedNumber {
   /** "1a". */
   readonly number: string;
-  /** As typed: "1a)". */
+  /** The number as it was typed: "1a)". */
   readonly label: string;
   /** The rest of the title. */
   readonly title: string;

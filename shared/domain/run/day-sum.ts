@@ -10,7 +10,7 @@ import { minutesOf } from './run-report.ts';
 import { elapsedAt, type RunState } from './run-state.ts';
 
 export interface Term extends FixedTurn {
-  /** Its pinned start is still ahead. */
+  /** The item's pinned start is still ahead. */
   readonly kept: boolean;
   /** The whole minutes that are still to come of it. */
   readonly minutes: number;

@@ -7,7 +7,7 @@ export interface OpeningFacts {
   readonly firstDay: CalendarDate | null;
   readonly lastDay: CalendarDate | null;
   readonly isLive: boolean;
-  /** Its last day was run and ended. */
+  /** The meeting's last day was run and ended. */
   readonly isOver: boolean;
   /** One of its days was ended, and another is to come. */
   readonly isBetweenDays: boolean;

@@ -50,7 +50,7 @@ export interface ReportSum extends Totals {
 }
 
 export interface ReportDay {
-  /** Its items have their planned starts and durations. */
+  /** The day, with the planned starts and durations of its items. */
   readonly day: Day;
   /** The date it was held on. */
   readonly date: CalendarDate;

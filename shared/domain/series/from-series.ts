@@ -91,7 +91,7 @@ export interface ExportedTask extends Reference {
   readonly reworded?: CalendarDate;
   /** The day on which it was done or cancelled, if that was between the last meeting and this one. */
   readonly closedOn?: CalendarDate;
-  /** Its line was deleted, so it has nothing but the notes of this review. */
+  /** The action item's line was deleted, so only the notes of this review are left. */
   readonly isDeleted?: true;
   /** Two people gave it different values, and nobody has chosen one. */
   readonly disputed?: true;

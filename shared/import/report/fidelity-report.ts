@@ -80,7 +80,7 @@ export interface Reading {
 export interface WrittenLine {
   readonly line: number | null;
   readonly text: string;
-  /** Its number, in a numbered list. */
+  /** The line's number in a numbered list. */
   readonly label?: string | undefined;
 }
 

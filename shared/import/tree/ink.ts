@@ -7,7 +7,7 @@ export const [BLACK, WHITE] = ['#000000', '#ffffff'];
 /** In points. A narrower picture behind the text is a logo, and no heading stands on it. */
 export const BANNER_WIDTH = 140;
 
-/** Of 255. Office's lightest grey, #f2f2f2, is within it of white. */
+/** Colours that differ by this much of 255 look the same, as white and Office's lightest grey, #f2f2f2, do. */
 const SAME = 16;
 
 const channels = (color: string): number[] =>

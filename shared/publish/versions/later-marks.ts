@@ -15,7 +15,7 @@ export interface Marked {
   readonly isMarked: boolean;
   /** The passages of its public items that may have gone into confidential ones, each with its answer: `true` is Print. */
   readonly doubted: ReadonlyMap<string, boolean | null>;
-  /** Those of them that are left out. */
+  /** The doubted passages that are left out. */
   readonly moved: ReadonlySet<string>;
 }
 

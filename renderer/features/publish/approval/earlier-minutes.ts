@@ -60,7 +60,7 @@ function wordsAround(doc: OpenMeeting['doc'], { passage }: PlacedThread): Sugges
   ];
 }
 
-/** Its transcripts are not read here, so a quotation is asked about when its version is exported. */
+/** The earlier meeting's transcripts are not read here, so a quotation is asked about when its version is exported. */
 export function countOpenDoubts({ doc, options }: EarlierMinutes, { record }: Outgoing): number {
   const usual = options ?? defaultPublishOptions('minutes', record.meta.createdAt);
   const chosen = { ...usual, confidential: record.meta.kind === 'closed' };
