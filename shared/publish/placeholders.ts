@@ -2,7 +2,7 @@
 
 import type { BlockId, DayId, ItemId } from '../domain/ids.ts';
 import type { AgendaItem, MeetingRecord } from '../domain/meeting.ts';
-import { isClosedSession } from '../domain/plan/confidential.ts';
+import { isConfidentialSection } from '../domain/plan/confidential.ts';
 import { itemNumbers } from '../domain/registers/registers.ts';
 
 export interface Placeholder {
@@ -24,7 +24,7 @@ export function placeholdersOf(record: MeetingRecord): readonly Placeholder[] {
         return visit(slots, true);
       });
     return day.blocks.flatMap((block) => {
-      if (!isClosedSession(block)) after = block.id;
+      if (!isConfidentialSection(block)) after = block.id;
       return visit(block.items, false);
     });
   });

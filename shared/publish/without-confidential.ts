@@ -8,8 +8,8 @@ import { publicReviewNotes } from '../domain/follow-up/notes.ts';
 import type { Day, Markable, Meeting, MeetingRecord, Person, RecordItem } from '../domain/meeting.ts';
 import {
   confidentialItems,
-  isClosedDay,
-  isClosedSession,
+  isConfidentialDay,
+  isConfidentialSection,
   marked,
   withOwnMarks,
 } from '../domain/plan/confidential.ts';
@@ -90,8 +90,8 @@ export function countConfidential({
   review,
 }: Pick<Meeting, 'days'> & Partial<Meeting> & Pick<MeetingRecord, 'review'>): number {
   const sessions = [
-    ...days.filter(isClosedDay),
-    ...days.flatMap(({ blocks }) => blocks.filter(isClosedSession)),
+    ...days.filter(isConfidentialDay),
+    ...days.flatMap(({ blocks }) => blocks.filter(isConfidentialSection)),
   ];
   const parts = [
     ...agendaItems(days),
@@ -132,8 +132,8 @@ function openPart(day: Day<RecordItem>, { slots }: DayPlan): Day<RecordItem> {
   };
   const blocks = day.blocks.flatMap((block) => {
     const items = block.items.flatMap(open);
-    if (!isClosedSession(block)) return [{ ...unmarked(block), items }];
+    if (!isConfidentialSection(block)) return [{ ...unmarked(block), items }];
     return items.length === 0 ? [] : [{ id: block.id, ...BLANK_BLOCK, items }];
   });
-  return { ...unmarked(isClosedDay(day) ? reset(DAY, day, ({ typed }) => typed) : day), blocks };
+  return { ...unmarked(isConfidentialDay(day) ? reset(DAY, day, ({ typed }) => typed) : day), blocks };
 }

@@ -22,7 +22,7 @@ import { useStepNotices } from '../../features/timer/use-step-notices.ts';
 import { useTaskbar } from '../../features/timer/use-taskbar.ts';
 import { useTimersAnswered } from '../../features/timer/use-timers-answered.ts';
 import { MeetingVoting } from '../../features/voting/meeting-voting.tsx';
-import { isPast } from '../../session/library/gate.ts';
+import { isPastOrPublished } from '../../session/library/gate.ts';
 import {
   MeetingProvider,
   useAccess,
@@ -137,13 +137,17 @@ function Entrance(props: MeetingFrameProps) {
   const lacksSeries = useArrival(dayPath(id))?.phase === 'downloading';
   // A newcomer would start to write in last week's minutes, or see a coming meeting just before the series page replaces it.
   const isHeldBack = useMeeting(
-    (open) => lacksSeries && (isPast({ now, ownZone }, open) || viewOfDay(open, now(), ownZone) === 'plan'),
+    (open) =>
+      lacksSeries &&
+      (isPastOrPublished({ now, ownZone }, open) || viewOfDay(open, now(), ownZone) === 'plan'),
   );
   const hasNothing = useAccess().kind === 'waiting';
   const [isFirstCopy, setFirstCopy] = useState(hasNothing);
   const isWhole = useIsWhole();
   // The first parts of a past meeting would show it as running, and then replay it.
-  const isPartOfPast = useMeeting((open) => isFirstCopy && !isWhole && isPast({ now, ownZone }, open));
+  const isPartOfPast = useMeeting(
+    (open) => isFirstCopy && !isWhole && isPastOrPublished({ now, ownZone }, open),
+  );
   const isWaiting = hasNothing || isHeldBack || isPartOfPast;
   if (isFirstCopy && !isWaiting) setFirstCopy(false);
   const isEntering = useEntry(props.place, isWaiting);

@@ -2,6 +2,7 @@
 // what a line of it looks like.
 
 import { compareNames } from '../../../shared/domain/calendar/region.ts';
+import { isPast } from '../../../shared/domain/run/meeting-over.ts';
 import { type OpeningView, openingView } from '../../../shared/domain/run/opening-view.ts';
 import type { CalendarDate, TimeZone } from '../../../shared/domain/time.ts';
 import type { MeetingSummary } from './meeting-summary.ts';
@@ -50,10 +51,6 @@ export function isTemplate({ template }: MeetingSummary): boolean {
 /** By their names. */
 export function templatesOf(list: readonly MeetingSummary[]): readonly MeetingSummary[] {
   return list.filter(isTemplate).toSorted((a, b) => compareNames(a.title, b.title));
-}
-
-export function isPast(meeting: MeetingSummary, today: CalendarDate): boolean {
-  return meeting.isOver || (meeting.lastDay ?? today) < today;
 }
 
 function byStart(a: MeetingSummary, b: MeetingSummary): number {

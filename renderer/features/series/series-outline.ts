@@ -4,6 +4,7 @@ import { dateLocale, formatNearDate } from '../../../shared/domain/calendar/disp
 import type { DayFormat } from '../../../shared/domain/calendar/time-format.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import type { DecisionLine, MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import { isPast } from '../../../shared/domain/run/meeting-over.ts';
 import { taskListId } from '../../../shared/domain/series/next-id.ts';
 import { describeRecurrence, type Recurrence } from '../../../shared/domain/series/recurrence.ts';
 import { nextMeeting, occurrences } from '../../../shared/domain/series/schedule.ts';
@@ -23,10 +24,6 @@ export interface Upcoming {
   /** By date, skipped and deleted ones included. */
   readonly later: readonly MeetingSummary[];
   readonly hasMore: boolean;
-}
-
-function isPast({ isOver, lastDay }: MeetingSummary, today: CalendarDate): boolean {
-  return isOver || (lastDay ?? today) < today;
 }
 
 function byDate(a: MeetingSummary, b: MeetingSummary): number {

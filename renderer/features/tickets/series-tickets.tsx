@@ -3,7 +3,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { cacheTickets } from '../../../shared/doc/commands/tickets.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { isClosed } from '../../../shared/domain/registers/tasks.ts';
+import { isFinished } from '../../../shared/domain/registers/tasks.ts';
 import { seriesIn } from '../../../shared/domain/series/series-registers.ts';
 import { namedTickets } from '../../../shared/domain/tickets/named-tickets.ts';
 import type { TicketDetails } from '../../../shared/domain/tickets/ticket-details.ts';
@@ -47,7 +47,7 @@ export function SeriesTickets({
     save: mayEdit ? (tracker) => setTracker(services, id, tracker) : null,
     named: () => {
       const tracker = parseTracker(line);
-      const tasks = all.flatMap(({ actions }) => actions.filter((task) => !isClosed(task))).reverse();
+      const tasks = all.flatMap(({ actions }) => actions.filter((task) => !isFinished(task))).reverse();
       return tracker ? namedTickets(tracker, { days: [], proposals: [] }, tasks) : [];
     },
     write: (fetched, named) =>

@@ -1,4 +1,4 @@
-// One round of background sync: loads a closed meeting, exchanges changes and small files with a relay until things are
+// One round of background sync: loads a stored meeting, exchanges changes and small files with a relay until things are
 // quiet, updates the library's lists, and unloads it again.
 
 import { createStore } from 'zustand/vanilla';

@@ -9,7 +9,7 @@ import type { SharedMeeting } from '../library/rooms/shared-meetings.ts';
 import { accessJobs, type Secrets } from './access-jobs.ts';
 import type { BackgroundContext } from './background-pass.ts';
 import { createSemaphore, priorityOf } from './download-order.ts';
-import { type Job, type MeetingWatcher, watchClosedMeeting } from './meeting-watcher.ts';
+import { type Job, type MeetingWatcher, watchStoredMeeting } from './meeting-watcher.ts';
 import { roomOf } from './series-keys.ts';
 import { type SharedSeries, watchSeries } from './series-sync.ts';
 import { watchOffer } from './share-series.ts';
@@ -96,7 +96,7 @@ export function createBackgroundSync(context: BackgroundContext): BackgroundSync
         relays,
         scope: id,
         revision: `${summary.updatedAt} ${unsentIn(meeting)}`,
-        watch: (relay) => watchClosedMeeting(context, room, relay, () => acquire(priorityOf(meeting))),
+        watch: (relay) => watchStoredMeeting(context, room, relay, () => acquire(priorityOf(meeting))),
       });
     }
     return jobs;

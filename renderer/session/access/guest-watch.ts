@@ -1,6 +1,6 @@
 // Knows whether others have a meeting open on this computer's own relay, so that quitting can ask first. It goes by what
 // the sync status goes by (relay-transport.ts): their heartbeats, until they say goodbye or the relay says that they left.
-// Both also reach a meeting that is closed here. A device that only syncs in the background sends no heartbeats.
+// Both also reach a meeting that is not open here. A device that only syncs in the background sends no heartbeats.
 
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { LanHost } from '../../platform/host.ts';

@@ -1,5 +1,5 @@
-// Background sync of one closed meeting with one relay. While nothing happens this is a subscription and no more: the
-// document is loaded only when the relay has news or the local log has grown.
+// Background sync of one meeting that is not open, with one relay. While nothing happens this is a subscription and no more:
+// the document is loaded only when the relay has news or the local log has grown.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
@@ -12,7 +12,7 @@ import { readMemory } from '../library/rooms/shared-meetings.ts';
 import type { Room } from '../sync-types.ts';
 import { type BackgroundContext, runPass } from './background-pass.ts';
 import { type Checkpoint, loadCheckpoint } from './checkpoints.ts';
-import { confirmClosed, keepCopies, savedElsewhere, writeReceipt } from './receipts.ts';
+import { confirmStoredMeeting, keepCopies, savedElsewhere, writeReceipt } from './receipts.ts';
 import { covers, createGossip, withNotice } from './refusal-gossip.ts';
 import { pendingRotation } from './stored-rotations.ts';
 
@@ -36,7 +36,7 @@ export type Semaphore = () => Promise<Dispose>;
 
 const RETRY_MS = 60_000;
 
-export function watchClosedMeeting(
+export function watchStoredMeeting(
   context: BackgroundContext,
   room: Room,
   relay: OnlineRelay,
@@ -98,7 +98,7 @@ export function watchClosedMeeting(
         if (!needsReceipt || savedElsewhere(message, device) < checkpoint.cursor.seq) return;
         if (message.type === 'receipt')
           await keepCopies(hub.library, meeting, message, checkpoint.files ?? []);
-        await confirmClosed(hub.library, meeting, checkpoint);
+        await confirmStoredMeeting(hub.library, meeting, checkpoint);
       };
       recheck = () => void check().catch(console.warn);
       const subscription = relay.client.subscribe({

@@ -41,7 +41,7 @@ export async function keepCopies(
 }
 
 /** Another device has the log up to the checkpoint. Clears the unsent counts, unless a later edit or a file is only here. */
-export async function confirmClosed(
+export async function confirmStoredMeeting(
   library: Library,
   id: MeetingId,
   { through, files }: Checkpoint,

@@ -41,7 +41,7 @@ export function createGossip(options: {
   readonly keep: (notice: Notice) => void;
   readonly send: (message: Ephemeral) => void;
 }): Gossip {
-  /** The session that was last heard on each connection; '' where the meeting is closed. */
+  /** The session that was last heard on each connection; '' where the meeting is not open. */
   const met = new Map<string, string>();
   let said: readonly Notice[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -23,7 +23,7 @@ import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts'
 import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { reviewItemOf } from '../../../shared/domain/series/standing.ts';
 import { mayVote } from '../../../shared/domain/voting/quorum.ts';
-import { isPast } from '../library/gate.ts';
+import { isPastOrPublished } from '../library/gate.ts';
 import { amendingOf, isLocked } from '../library/lock.ts';
 import { listMeetings, readRegisters } from '../library/read-library.ts';
 import { todayIn } from '../series/series-services.ts';
@@ -150,7 +150,7 @@ export async function leaveOpen(state: Survey, item: ItemId): Outcome {
   const series = await standingIn(state, item);
   // Closing an item in past minutes does not make its standing item confidential again.
   const isDue =
-    !isPast(state.services, state.meeting) ||
+    !isPastOrPublished(state.services, state.meeting) ||
     (series && findItem(series.meeting.days, item)?.item.confidential);
   if (series && isDue && !refusalFor(series, item))
     await series.holder.edit((doc) => setReaders(doc, item, 'everybody'));

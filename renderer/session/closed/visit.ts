@@ -15,7 +15,7 @@ import { isUntouched } from '../../../shared/doc/series/untouched.ts';
 import { mergeSeats, type Session, twinsOf } from '../../../shared/domain/closed/entries.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { agendaItems, findItem } from '../../../shared/domain/plan/find-item.ts';
-import { isPast } from '../library/gate.ts';
+import { isPastOrPublished } from '../library/gate.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { followRoom, mendSeats } from './closed-room.ts';
 import { keepFrame } from './frame.ts';
@@ -42,7 +42,7 @@ async function addDueEntry(state: Survey, started?: ItemId): Promise<boolean> {
       .flatMap((each) => each.standing)
       .find((each) => each.session === session.parent);
     // A reader who was added to the standing item, or removed from it, is added or removed in the coming meetings too.
-    const inherited = standing && !isPast(state.services, state.meeting) ? standing.seats : [];
+    const inherited = standing && !isPastOrPublished(state.services, state.meeting) ? standing.seats : [];
     if (await mendSeats(state, session, mergeSeats([...session.seats, ...inherited]))) return true;
   }
   for (const { item, covered, sessions, standing } of state.closings) {

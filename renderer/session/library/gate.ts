@@ -46,8 +46,14 @@ export type Clock = Pick<Services, 'now'> & Partial<Pick<Services, 'ownZone'>>;
 /** A meeting whose timer was used this recently is being held, whatever its date. */
 const STILL_HELD = 12 * 60 * MINUTE;
 
-/** Whether a meeting has ended, has been published, or lies before today. */
-export function isPast({ now, ownZone }: Clock, { meta, days, run, publications }: Meeting): boolean {
+/**
+ * Whether a meeting has ended, has been published, or lies before today in its own time zone. Unlike `isPast`, which sorts lists,
+ * it reads the document, and spares a meeting that runs past midnight.
+ */
+export function isPastOrPublished(
+  { now, ownZone }: Clock,
+  { meta, days, run, publications }: Meeting,
+): boolean {
   if (meta.kind || meta.template) return false;
   if (publications.length > 0 || isMeetingOver(days, deriveRun(run))) return true;
   const today = wallTime(now(), meta.timeZone ?? ownZone ?? computerZone()).date;
@@ -56,7 +62,10 @@ export function isPast({ now, ownZone }: Clock, { meta, days, run, publications 
 
 /** Whether a document holds the minutes of a past meeting, or imported ones. */
 export function isOnRecord(clock: Clock, doc: Y.Doc, meeting: Meeting = readMeeting(doc)): boolean {
-  return isPast(clock, meeting) || (reviewEntriesOf(doc).has(REVIEW_WRITTEN) && !wasStarted(meeting.run));
+  return (
+    isPastOrPublished(clock, meeting) ||
+    (reviewEntriesOf(doc).has(REVIEW_WRITTEN) && !wasStarted(meeting.run))
+  );
 }
 
 /** Whether `act` would change minutes that are on record. Only such minutes are copied for a dry run. */

@@ -110,8 +110,8 @@ export async function openMeeting(
     isDeleted = deleted;
     access.check();
   });
-  let isClosed = false;
-  const mayEdit = (): boolean => !isClosed && access.store.getState().kind === 'edit';
+  let isDisposed = false;
+  const mayEdit = (): boolean => !isDisposed && access.store.getState().kind === 'edit';
   const guard = guardUnsaved(host, stored);
   const session = startSession(stored, services, (presses) => {
     const open = { doc, meeting: session.parts.meeting, sync };
@@ -205,7 +205,7 @@ export async function openMeeting(
   );
   let closing: Promise<void> | undefined;
   async function end(): Promise<void> {
-    isClosed = true;
+    isDisposed = true;
     amendingOf(doc).setState(false, true);
     health.dispose();
     offNewer();

@@ -7,27 +7,27 @@ import type { Library } from '../../storage/library.ts';
 
 const KEPT = 5;
 
-interface Closed {
+interface Released {
   readonly doc: Y.Doc;
   readonly closing: Promise<void>;
 }
 
-const recent = new WeakMap<Library, Map<MeetingId, Closed>>();
+const recent = new WeakMap<Library, Map<MeetingId, Released>>();
 
-export function keepDocument(library: Library, id: MeetingId, closed: Closed): void {
-  const kept = recent.get(library) ?? new Map<MeetingId, Closed>();
+export function keepDocument(library: Library, id: MeetingId, released: Released): void {
+  const kept = recent.get(library) ?? new Map<MeetingId, Released>();
   recent.set(library, kept);
   kept.delete(id);
-  kept.set(id, closed);
+  kept.set(id, released);
   for (const oldest of [...kept.keys()].slice(0, -KEPT)) kept.delete(oldest);
 }
 
 /** Resolves once the document's last session has let go of it. */
 export async function takeDocument(library: Library, id: MeetingId): Promise<Y.Doc | undefined> {
-  const closed = recent.get(library)?.get(id);
+  const released = recent.get(library)?.get(id);
   recent.get(library)?.delete(id);
-  return closed?.closing.then(
-    () => closed.doc,
+  return released?.closing.then(
+    () => released.doc,
     () => undefined,
   );
 }

@@ -7,6 +7,7 @@
 import { compare } from '../../../shared/base/sorted.ts';
 import { addDays, daysBetween, wallTime } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
+import { isPast } from '../../../shared/domain/run/meeting-over.ts';
 import { latestPress } from '../../../shared/domain/run/run-clock.ts';
 import { nextMeeting, type Occurrence, occurrences } from '../../../shared/domain/series/schedule.ts';
 import { EMPTY_PLAN } from '../../../shared/domain/series/series-plan.ts';
@@ -98,7 +99,7 @@ export function tenseOf(meeting: MeetingSummary, visitor: Visitor): 'past' | 'pr
   if (meeting.isOver || meeting.isSkipped) return 'past';
   if (standingOf(meeting, visitor)) return 'present';
   const today = wallTime(visitor.now, meeting.timeZone ?? visitor.ownZone).date;
-  return (meeting.lastDay ?? today) < today ? 'past' : 'future';
+  return isPast(meeting, today) ? 'past' : 'future';
 }
 
 /** How a meeting that is running or is today's compares with others that are. */

@@ -1,5 +1,6 @@
 import type { MeetingId } from '../../../shared/domain/ids.ts';
-import { isPast, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
+import { isPast } from '../../../shared/domain/run/meeting-over.ts';
+import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { listMeetings, readRegisters } from '../library/read-library.ts';
 import { type SeriesServices, todayIn } from './series-services.ts';
 

@@ -13,7 +13,8 @@ import {
 } from '../../../shared/domain/people/claims.ts';
 import { meansWriter } from '../../../shared/domain/people/person-search.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
-import { isPast, type Registers } from '../../../shared/domain/series/series-registers.ts';
+import { isPast } from '../../../shared/domain/run/meeting-over.ts';
+import type { Registers } from '../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { cleanName } from '../identity.ts';
 import { editStored } from '../library/edit-stored.ts';

@@ -6,7 +6,7 @@ import { removeCopies } from '../../../shared/doc/series/old-copies.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { type ActionLine, registerLines } from '../../../shared/domain/registers/register-lines.ts';
-import { isClosed } from '../../../shared/domain/registers/tasks.ts';
+import { isFinished } from '../../../shared/domain/registers/tasks.ts';
 import { restoreMeeting } from '../library/delete-meeting.ts';
 import { listMeetings, readRegisters } from '../library/read-library.ts';
 import { isReadOnly } from '../library/rooms/room-memory.ts';
@@ -24,7 +24,7 @@ export async function countMovableTasks(services: SeriesServices, meeting: Meeti
   if (!record) return 0;
   // The register of a meeting that was open until now lacks what was typed last.
   const known = new Set(all.registers.find((each) => each.meeting === meeting)?.actions.map(({ id }) => id));
-  const fresh = registerLines(record).actions.filter((line) => !known.has(line.id) && !isClosed(line));
+  const fresh = registerLines(record).actions.filter((line) => !known.has(line.id) && !isFinished(line));
   return neededTasksIn(services, all, meeting).length + fresh.length;
 }
 

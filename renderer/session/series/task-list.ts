@@ -13,7 +13,7 @@ import type { ActionId, MeetingId } from '../../../shared/domain/ids.ts';
 import { storedReference } from '../../../shared/domain/registers/references.ts';
 import type { PersonLine } from '../../../shared/domain/registers/register-lines.ts';
 import { collectRegisters } from '../../../shared/domain/registers/registers.ts';
-import { isClosed, type Task, tasksOf } from '../../../shared/domain/registers/tasks.ts';
+import { isFinished, type Task, tasksOf } from '../../../shared/domain/registers/tasks.ts';
 import { timedId } from '../../../shared/domain/run/line-time.ts';
 import { taskListId } from '../../../shared/domain/series/next-id.ts';
 import { heldReviewsOf } from '../../../shared/domain/series/review.ts';
@@ -90,9 +90,9 @@ export function neededTasksIn(services: SeriesServices, all: Registers, meeting:
   return tasksOf(all.registers).filter(
     (task) =>
       task.of.meeting === meeting &&
-      (!isClosed(task) ||
+      (!isFinished(task) ||
         reviewed.has(task.id) ||
-        (isClosed(task.agreed ?? task) && !isClosed(task.origin.line))),
+        (isFinished(task.agreed ?? task) && !isFinished(task.origin.line))),
   );
 }
 

@@ -6,7 +6,7 @@ import { pick } from '../../domain/fields/field.ts';
 import { ITEM } from '../../domain/fields/tables.ts';
 import type { DayId, ItemId, NewId, ProposalId } from '../../domain/ids.ts';
 import type { AgendaItem } from '../../domain/meeting.ts';
-import { confidentialItems, isClosedSession, marked } from '../../domain/plan/confidential.ts';
+import { confidentialItems, isConfidentialSection, marked } from '../../domain/plan/confidential.ts';
 import { freePlace } from '../../domain/plan/free-time.ts';
 import { proposalsOf } from '../../domain/plan/proposal-lineage.ts';
 import { isBareLength } from '../../domain/versions/passages.ts';
@@ -30,7 +30,7 @@ export function postponeItem(doc: Y.Doc, newId: NewId, item: ItemId, to: DayId):
   const [day, moved] = [findDay(meeting, to), findItem(meeting, item)];
   if (!day || !moved) return false;
   const free = freePlace(meeting, day, moved, {
-    isAllowed: (block) => moved.confidential || !isClosedSession(block),
+    isAllowed: (block) => moved.confidential || !isConfidentialSection(block),
   });
   return command(doc, () => {
     const last = day.blocks.at(-1);

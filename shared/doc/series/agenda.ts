@@ -5,7 +5,7 @@ import { pick } from '../../domain/fields/field.ts';
 import { ITEM } from '../../domain/fields/tables.ts';
 import type { DayId, ItemId, NewId } from '../../domain/ids.ts';
 import type { Block, MeetingRecord, RecordItem } from '../../domain/meeting.ts';
-import { isClosedSession } from '../../domain/plan/confidential.ts';
+import { isConfidentialSection } from '../../domain/plan/confidential.ts';
 import { freePlace } from '../../domain/plan/free-time.ts';
 import type { InboxTopic } from '../../domain/series/inbox.ts';
 import { derivedIds } from '../../domain/series/next-id.ts';
@@ -74,8 +74,8 @@ export function addTopicItem(
   const meeting = readMeeting(doc);
   const target = meeting.days.find(({ id }) => id === day) ?? meeting.days.at(-1);
   const blocks = target?.blocks ?? [];
-  // A public item would make the title and moderators of a closed session public.
-  const isAllowed = (each: Block): boolean => topic.confidential || !isClosedSession(each);
+  // A public item would make the title and moderators of a confidential section public.
+  const isAllowed = (each: Block): boolean => topic.confidential || !isConfidentialSection(each);
   const free = target && freePlace(meeting, target, { duration: topic.estimate ?? '' }, { isAllowed });
   const block = blocks.find(({ id }) => id === free?.block) ?? blocks.findLast(isAllowed) ?? blocks.at(-1);
   if (!block) return null;
@@ -95,7 +95,7 @@ export function addTopicItem(
       ...(item && pick(ITEM, item, ({ typed, carried }) => typed && carried)),
       title: topic.title,
       duration: topic.estimate ?? '',
-      confidential: topic.confidential || isClosedSession(block),
+      confidential: topic.confidential || isConfidentialSection(block),
       presenters,
     };
     const index = free?.index ?? block.items.findLastIndex(({ kind }) => kind !== 'close') + 1;

@@ -96,7 +96,7 @@ export function readRegister(
     ...readLeftRoom(id, doc, record),
     ...(calls.links.length + calls.lines.length > 0 && { callSecrets: calls }),
     ...(record.answers && { answers: record.answers }),
-    ...(isClosed(record) && { isClosed: true }),
+    ...(isAllConfidential(record) && { isClosed: true }),
     ...(secretTalk.length > 0 && { secretTalk }),
     ownSeries: record.meta.series,
     isOver,
@@ -153,7 +153,7 @@ function readReviewFacts(doc: Y.Doc, record: MeetingRecord): ReviewFacts {
   };
 }
 
-function isClosed({ days }: MeetingRecord): boolean {
+function isAllConfidential({ days }: MeetingRecord): boolean {
   const hidden = confidentialItems(days);
   const items = agendaItems(days).filter((item) => item.kind === 'topic' && !isReviewItem(item));
   return days.some((day) => day.confidential) || (hidden.size > 0 && items.every(({ id }) => hidden.has(id)));

@@ -5,7 +5,7 @@ import type { PersonId } from '../ids.ts';
 import { originOf } from '../registers/references.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import { noteKey } from '../registers/registers.ts';
-import { isClosed, rosterOf, type Task, tasksOf } from '../registers/tasks.ts';
+import { isFinished, rosterOf, type Task, tasksOf } from '../registers/tasks.ts';
 import type {
   ExportedFollowUp,
   ExportedNote,
@@ -34,10 +34,10 @@ export function exportedTask(task: ReviewedTask, own: MeetingRegister): Exported
   const reworded =
     history.findLast((each) => each.update.field === 'wording' && each.rank > rank)?.update.date ??
     old.reworded;
-  const closing = updates.findLast(
+  const finishing = updates.findLast(
     ({ update }) => !update.inReview && update.field === 'status' && update.to === left.status,
   );
-  const closedOn = isClosed(left) && found.status === left.status && closing?.update.date;
+  const closedOn = isFinished(left) && found.status === left.status && finishing?.update.date;
   const notes = [...(old.notes ?? []), ...printedNotes(task, own)];
   return {
     ...{ id, meeting: of.meeting, ...originOf(task), text },

@@ -38,14 +38,17 @@ export function confidentialProposals(
   return secret;
 }
 
-/** A closed session has, or had, confidential items and has no public one. Its title and moderators are confidential too. */
-export function isClosedSession({ items, confidential }: Pick<Block, 'items' | 'confidential'>): boolean {
+/** Whether a section has, or had, confidential items and has no public one. Its title and moderators are then confidential too. */
+export function isConfidentialSection({
+  items,
+  confidential,
+}: Pick<Block, 'items' | 'confidential'>): boolean {
   const topics = items.filter(({ kind }) => kind === 'topic' || kind === 'round');
   return topics.length > 0 ? topics.every((topic) => topic.confidential) : confidential === true;
 }
 
-export function isClosedDay(day: Day): boolean {
-  return isClosedSession({ ...day, items: day.blocks.flatMap(({ items }) => items) });
+export function isConfidentialDay(day: Day): boolean {
+  return isConfidentialSection({ ...day, items: day.blocks.flatMap(({ items }) => items) });
 }
 
 export function marked<T extends Markable>(part: T, isConfidential = true): T {
@@ -64,8 +67,8 @@ export function withOwnMarks(record: MeetingRecord): MeetingRecord {
   return {
     ...record,
     days: record.days.map((day) => ({
-      ...marked(day, day.title !== '' && isClosedDay(day)),
-      blocks: day.blocks.map((block) => marked(block, hasHeading(block) && isClosedSession(block))),
+      ...marked(day, day.title !== '' && isConfidentialDay(day)),
+      blocks: day.blocks.map((block) => marked(block, hasHeading(block) && isConfidentialSection(block))),
     })),
     proposals: record.proposals.map((proposal) => marked(proposal, secret.has(proposal.id))),
     attachments: record.attachments.map((file) =>

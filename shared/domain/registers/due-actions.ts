@@ -36,8 +36,8 @@ export function dueActions(
 
 /** Whether an action item has somebody to remind, and may be named in an email. */
 export function mayRemindOf(task: Task): boolean {
-  const isClosedSession = [task.of, task.origin.of].some(
+  const isFromSecretMeeting = [task.of, task.origin.of].some(
     ({ kind, isClosed }) => kind === 'closed' || isClosed,
   );
-  return task.assignees.length > 0 && !task.confidential && !isClosedSession && !isInvented(task);
+  return task.assignees.length > 0 && !task.confidential && !isFromSecretMeeting && !isInvented(task);
 }

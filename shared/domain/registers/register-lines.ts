@@ -123,7 +123,7 @@ export interface MeetingRegister extends RegisterLines, SeriesFacts, ReviewFacts
   readonly callSecrets?: CallSecrets;
   /** The answers to doubts about its lines, which lists and later reviews honour. */
   readonly answers?: readonly Answer[];
-  /** All of its agenda is confidential. */
+  /** All of its agenda is confidential. Despite the stored name, this does not make it a closed session. */
   readonly isClosed?: true;
   /** The transcripts with confidential talk that its lines have yet to be compared with. */
   readonly secretTalk?: readonly { readonly sha256: string; readonly stretches: Stretches }[];

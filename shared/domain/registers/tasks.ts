@@ -25,7 +25,8 @@ export interface Task extends ActionLine {
   readonly agreed?: Task;
 }
 
-export function isClosed({ status }: { readonly status: ActionStatus }): boolean {
+/** Whether an action item is done or cancelled. */
+export function isFinished({ status }: { readonly status: ActionStatus }): boolean {
   return status === 'done' || status === 'cancelled';
 }
 
@@ -188,7 +189,9 @@ function wordsOf({ of, line: { assignees, text, due } }: ActionPlace): string {
 
 /** Whether a line still says what the task does. */
 export function isCurrent(place: ActionPlace, task: Task): boolean {
-  return wordsOf(place) === wordsOf({ of: task.of, line: task }) && isClosed(place.line) === isClosed(task);
+  return (
+    wordsOf(place) === wordsOf({ of: task.of, line: task }) && isFinished(place.line) === isFinished(task)
+  );
 }
 
 export interface OutdatedCopy {

@@ -1,5 +1,6 @@
 import type { Meeting } from '../meeting.ts';
 import { agendaItems } from '../plan/find-item.ts';
+import type { CalendarDate } from '../time.ts';
 import { carriedItems } from './carried-over.ts';
 import type { RunState } from './run-state.ts';
 
@@ -10,4 +11,12 @@ export function isMeetingOver(days: Meeting['days'], state: RunState): boolean {
   // A meeting of one day has nothing to carry over from.
   const carried = days.length > 1 ? carriedItems([last], state) : new Set();
   return agendaItems([last]).some(({ id }) => state.done.has(id) && !carried.has(id));
+}
+
+/** Whether a listed meeting has ended, or its last day lies before `today`. Publishing does not count. */
+export function isPast(
+  { isOver, lastDay }: { readonly isOver?: boolean; readonly lastDay?: CalendarDate | null },
+  today: CalendarDate,
+): boolean {
+  return isOver === true || (lastDay ?? today) < today;
 }

@@ -46,9 +46,9 @@ export function nextItem(
     !isDayEnd(each);
   // A break or a Close is over with its day.
   // Once the last day has ended, so is what the days held before it have left.
-  const isPast = (each: Day): boolean =>
+  const isHeldEarlier = (each: Day): boolean =>
     later.length === 0 && each.id !== day && ownStays(each, state).length > 0;
-  const past = new Set(days.filter(isPast));
+  const past = new Set(days.filter(isHeldEarlier));
   const left = order.filter(
     ({ item, day }) => item.kind !== 'break' && item.kind !== 'close' && !past.has(day),
   );

@@ -21,7 +21,7 @@ export type PaceWarning =
 export interface FixedStart {
   readonly item: ItemId;
   readonly at: Instant;
-  readonly isPast: boolean;
+  readonly hasPassed: boolean;
 }
 
 /** A start this many minutes off is another time, not a delay. */
@@ -41,7 +41,7 @@ export function paceWarning(
   const tolerance = toleranceOf(plan);
   const [missed = null] = [...items].flatMap(([item, { pin, kept, short, start }]): FixedStart[] =>
     pin !== null && (kept ? short * MINUTE : start.at - pin) >= tolerance
-      ? [{ item, at: pin, isPast: !kept }]
+      ? [{ item, at: pin, hasPassed: !kept }]
       : [],
   );
   // Time that was added on purpose asks for nothing, and a delay that free time absorbs costs nothing.

@@ -4,7 +4,7 @@ import { BLANK_RECORD_ITEM } from '../fields/tables.ts';
 import type { DayId, ItemId } from '../ids.ts';
 import type { Language } from '../language.ts';
 import type { MeetingRecord, RecordItem } from '../meeting.ts';
-import { isClosedSession } from '../plan/confidential.ts';
+import { isConfidentialSection } from '../plan/confidential.ts';
 import { planDay } from '../plan/plan-times.ts';
 import { timeOfDay } from '../time.ts';
 
@@ -55,8 +55,8 @@ export function withDayOpenings(
       id: idFor(day.id) as ItemId,
       ...BLANK_RECORD_ITEM,
       title: TITLES[language],
-      // A public item would make the title and moderators of a closed session public.
-      confidential: isClosedSession(first),
+      // A public item would make the title and moderators of a confidential section public.
+      confidential: isConfidentialSection(first),
       start: timeOfDay(start),
       duration: `${Math.min(MINUTES, free)} min`,
     };

@@ -3,8 +3,9 @@
 import { needsFollowUp } from '../../text/line-kinds.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
 import type { TopicLine } from '../registers/topic-line.ts';
+import { isPast } from '../run/meeting-over.ts';
 import type { CalendarDate, Duration } from '../time.ts';
-import { isPast, type Series } from './series-registers.ts';
+import type { Series } from './series-registers.ts';
 
 export interface InboxTopic extends TopicLine {
   /** The series document for a topic that was added to the inbox, else the last meeting that had it. */

@@ -3,9 +3,10 @@
 
 import type { MeetingId } from '../ids.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
+import { isPast } from '../run/meeting-over.ts';
 import type { CalendarDate } from '../time.ts';
 import { standingItems, topicsOf } from './inbox.ts';
-import { inOrder, isPast, type Series } from './series-registers.ts';
+import { inOrder, type Series } from './series-registers.ts';
 
 /**
  * The ids of the items, proposals, days and blocks of `own` that lack a mark. Taking a mark off holds from that meeting on.

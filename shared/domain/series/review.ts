@@ -14,11 +14,12 @@ import type { MeetingId } from '../ids.ts';
 import { listedAs, namesWith } from '../people/listed-as.ts';
 import { originOf } from '../registers/references.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';
-import { agreedTasks, isClosed, type Task, withHistory } from '../registers/tasks.ts';
+import { agreedTasks, isFinished, type Task, withHistory } from '../registers/tasks.ts';
 import { timeOfId } from '../run/line-time.ts';
+import { isPast } from '../run/meeting-over.ts';
 import type { CalendarDate, Instant } from '../time.ts';
 import type { ExportedTask } from './from-series.ts';
-import { inOrder, isPast, quotable, type Series } from './series-registers.ts';
+import { inOrder, quotable, type Series } from './series-registers.ts';
 
 /** What one meeting made of an action item. */
 export interface Reviewed {
@@ -97,7 +98,7 @@ export function reviewOf(register: MeetingRegister, series: Series, isStarting =
     const entry = Object.hasOwn(review, id) ? review[id] : undefined;
     if (!entry && former.includes(of)) return [];
     const history = historyOf(id, of, origin.of);
-    if (seen.has(id) || (!entry && history.length === 0 && (isFinal || isClosed(agreed)))) return [];
+    if (seen.has(id) || (!entry && history.length === 0 && (isFinal || isFinished(agreed)))) return [];
     // A change that was made before this meeting, but reached its note-taker afterwards, stays out of its minutes.
     const isMissed = ({ update, of }: PlacedUpdate): boolean =>
       isFinal === true &&
@@ -111,7 +112,7 @@ export function reviewOf(register: MeetingRegister, series: Series, isStarting =
     const isListed =
       entry !== undefined ||
       updates.some(({ update }) => update.field !== 'wording') ||
-      (!isFinal && !isReviewWritten && !isClosed(fold(agreed, of, known)) && aroseBefore(agreed, register));
+      (!isFinal && !isReviewWritten && !isFinished(fold(agreed, of, known)) && aroseBefore(agreed, register));
     // Those of a listed task are recorded again, so that these minutes do not depend on an earlier review's record.
     for (const { update, of } of known) {
       const isBetween = !update.inReview && !update.copyOf;

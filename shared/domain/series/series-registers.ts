@@ -133,10 +133,6 @@ export function nextDates(
   return dates;
 }
 
-export function isPast({ isOver, lastDay }: MeetingRegister, today: CalendarDate): boolean {
-  return isOver === true || (lastDay ?? today) < today;
-}
-
 /** Minutes keep the name that their series had when the meeting was held. */
 export function keepsSeriesName(
   { isPublished, isHeld, firstDay }: MeetingRegister,

@@ -4,7 +4,7 @@ import { BLANK_RECORD_ITEM } from '../fields/tables.ts';
 import type { DayId, ItemId, MeetingId } from '../ids.ts';
 import type { Language } from '../language.ts';
 import type { AgendaItem, Block, Meeting, MeetingRecord, RecordItem } from '../meeting.ts';
-import { confidentialItems, isClosedSession } from '../plan/confidential.ts';
+import { confidentialItems, isConfidentialSection } from '../plan/confidential.ts';
 import { agendaItems } from '../plan/find-item.ts';
 import { planDay } from '../plan/plan-times.ts';
 import { shiftDays } from '../plan/shift-dates.ts';
@@ -169,8 +169,8 @@ export function withReviewItem(
 ): MeetingRecord {
   if (reviewItemOf(agendaItems(record.days))) return record;
   const blocks = record.days[0]?.blocks ?? [];
-  // A public item would make the title and moderators of a closed session public.
-  const first = blocks.find((block) => !isClosedSession(block)) ?? blocks[0];
+  // A public item would make the title and moderators of a confidential section public.
+  const first = blocks.find((block) => !isConfidentialSection(block)) ?? blocks[0];
   const place = [...(first?.items.map(isOpening) ?? []), false].indexOf(false);
   const start = source.days[0] ? planDay(source.days[0], source.meta.timeZone).start : null;
   // Where items come before the one that is pinned to that time, nobody has said when the meeting begins.
@@ -181,7 +181,7 @@ export function withReviewItem(
     id: REVIEW_ID,
     ...BLANK_RECORD_ITEM,
     title: REVIEW_TITLES[language],
-    confidential: first !== undefined && isClosedSession(first),
+    confidential: first !== undefined && isConfidentialSection(first),
     start: place > 0 || isTaken || first !== blocks[0] || start === null ? null : timeOfDay(start),
   };
   return keepingStart(record, ({ id, items }) =>

@@ -6,7 +6,7 @@ import type { Language, Translations } from '../../domain/language.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { confidentialItems } from '../../domain/plan/confidential.ts';
 import type { MeetingRegister } from '../../domain/registers/register-lines.ts';
-import { isClosed, rosterOf, type Task } from '../../domain/registers/tasks.ts';
+import { isFinished, rosterOf, type Task } from '../../domain/registers/tasks.ts';
 import { folderSection } from '../gate/copies.ts';
 import { translator } from '../labels/labels.ts';
 import { bold, inBrackets, joined, paragraph, spans, words } from '../layout/blocks.ts';
@@ -37,7 +37,7 @@ export function writeActions(
       .flatMap(({ id, name, currentName }) => (ids.includes(id) ? (currentName ?? name) : []))
       .join(', ');
   const all = tasks
-    .filter((task) => !isClosed(task))
+    .filter((task) => !isFinished(task))
     .map((task) => ({ ...task, who: names(task, task.assignees), helping: names(task, task.helpers) }))
     .map(({ item, itemTitle, confidential, text, who, helping, due, status }) => ({
       confidential: confidential || hidden.has(item) || hasDoubtedTitle({ itemTitle, of }),

@@ -3,7 +3,7 @@
 import { hasDoubtedTitle, type TitledRow } from '../../domain/doubts/titles.ts';
 import { publicNotes } from '../../domain/follow-up/old-notes.ts';
 import { mergeCallSecrets } from '../../domain/plan/call-secrets.ts';
-import { confidentialItems, isClosedSession } from '../../domain/plan/confidential.ts';
+import { confidentialItems, isConfidentialSection } from '../../domain/plan/confidential.ts';
 import { statedPlan } from '../../domain/plan/stated-plan.ts';
 import type { ActionLine, MeetingRegister } from '../../domain/registers/register-lines.ts';
 import type { ReportDay, ReportLine } from '../../domain/run/run-report.ts';
@@ -97,7 +97,7 @@ export function redactReport(
       const stated = (line: ReportLine): ReportLine =>
         slots.get(line.item)?.start === null ? { ...line, plannedStart: null } : line;
       const blocks = day.blocks
-        .filter(({ block }) => !isClosedSession(block))
+        .filter(({ block }) => !isConfidentialSection(block))
         .map((block) => ({
           ...block,
           lines: block.lines.filter(({ item }) => !hidden.has(item)).map(stated),

@@ -4,7 +4,7 @@ import type { ItemId } from '../../domain/ids.ts';
 import type { Day, RecordItem } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
 import { wasAddedBeforeEnd } from '../../domain/plan/unplanned.ts';
-import { isClosed } from '../../domain/registers/tasks.ts';
+import { isFinished } from '../../domain/registers/tasks.ts';
 import { isDayEnd } from '../../domain/run/run-order.ts';
 import { MINUTE } from '../../domain/time.ts';
 import { isEmptyText } from '../cut-record.ts';
@@ -23,7 +23,7 @@ export function missedItems(day: Day<RecordItem>, context: Context): ReadonlySet
     (item.id === record.review?.item &&
       !predates('statedFacts', context) &&
       record.review.tasks.some(
-        (task) => (isClosed(task) && !task.closedOn) || task.notes?.some(({ from }) => from !== 'list'),
+        (task) => (isFinished(task) && !task.closedOn) || task.notes?.some(({ from }) => from !== 'list'),
       )) ||
     item.slots.some(wasReached);
   const untimed = (items: readonly RecordItem[]): readonly RecordItem[] =>

@@ -5,7 +5,7 @@ import { formatDate } from '../../domain/calendar/zones.ts';
 import type { ItemId, PersonId } from '../../domain/ids.ts';
 import { findItem } from '../../domain/plan/find-item.ts';
 import { formatReference } from '../../domain/registers/references.ts';
-import { isClosed } from '../../domain/registers/tasks.ts';
+import { isFinished } from '../../domain/registers/tasks.ts';
 import type { ExportedTask, NamedPerson } from '../../domain/series/from-series.ts';
 import type { CalendarDate } from '../../domain/time.ts';
 import type { ActionItemNode } from '../../text/rich-text.ts';
@@ -145,7 +145,7 @@ export function reviewBlocks(item: ItemId, context: Context, lines: PlacedLines)
     lines.set(anchor, {
       ...{ ...line, anchor, rowAnchor: anchorOf(task, context, 'review-row'), item: context.referTo(item) },
       people: peopleOf(task, context),
-      register: isClosed(task) && !isExtract(options.what) ? null : line.register,
+      register: isFinished(task) && !isExtract(options.what) ? null : line.register,
       isReviewed: true,
     });
   }

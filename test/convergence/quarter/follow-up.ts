@@ -18,8 +18,9 @@ import { ToastContext, type Toasts } from '../../../renderer/ui/overlays/toast.t
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
+import { isPast } from '../../../shared/domain/run/meeting-over.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
-import { isPast, seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
+import { seriesOfMeeting } from '../../../shared/domain/series/series-registers.ts';
 import { between, pick } from './chance.ts';
 import type { Device } from './device.ts';
 import { ANY, asParticipant, type Oracle } from './oracle.ts';

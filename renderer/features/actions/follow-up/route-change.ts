@@ -5,7 +5,7 @@ import { type ActionUpdate, type FieldChange, keyOf } from '../../../../shared/d
 import type { MeetingId, NewId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { rosterOf, type Task } from '../../../../shared/domain/registers/tasks.ts';
-import { isPast } from '../../../../shared/domain/series/series-registers.ts';
+import { isPast } from '../../../../shared/domain/run/meeting-over.ts';
 import type { CalendarDate, Instant } from '../../../../shared/domain/time.ts';
 import type { ActionChange } from '../model/change-action.ts';
 

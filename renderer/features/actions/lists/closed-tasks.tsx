@@ -3,7 +3,7 @@
 import { type ReactNode, useCallback, useMemo } from 'react';
 import { earlierSessions } from '../../../../shared/domain/closed/earlier-sessions.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
-import { isClosed, type Task } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished, type Task } from '../../../../shared/domain/registers/tasks.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
 import { useMeeting, useOpenMeeting } from '../../../session/meeting/meeting-context.tsx';
@@ -26,7 +26,7 @@ export function ClosedTasks(props: { readonly item: ItemId; readonly lineHref: L
     () => (all ? earlierSessions(all, { meeting: id, firstDay }, seriesId) : []),
     [all, id, firstDay, seriesId],
   );
-  const isListed = useCallback((task: Task) => task.item === item && !isClosed(task), [item]);
+  const isListed = useCallback((task: Task) => task.item === item && !isFinished(task), [item]);
   const { keep: _, ...tasks } = useOpenTasks(registers, isListed);
   if (tasks.entries.length === 0) return null;
   return (

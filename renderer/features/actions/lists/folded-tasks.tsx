@@ -3,7 +3,7 @@
 
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished } from '../../../../shared/domain/registers/tasks.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useIsFinding } from '../../../editor/find/is-finding.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -14,7 +14,7 @@ import { TaskList, type TaskListProps } from './task-list.tsx';
 /** Whether it was finished before the meeting, and the review has neither changed it nor anything to decide. */
 function isSettled(entry: ActionEntry): boolean {
   const { reviewed } = entry;
-  if (!reviewed || !isClosed(entry) || !isClosed(reviewed.found)) return false;
+  if (!reviewed || !isFinished(entry) || !isFinished(reviewed.found)) return false;
   const { conflicts, updates, old } = reviewed;
   return conflicts.length === 0 && !old.notes?.length && !updates.some(({ update }) => update.inReview);
 }
@@ -31,7 +31,7 @@ export function FoldedTasks(props: TaskListProps): ReactNode {
   const lower = entries.filter(({ key }) => wasSettled.get(key));
   // A row that somebody reopens or writes a note on is shown, although the others are folded.
   const shown = isOpen || isFinding ? lower : lower.filter((entry) => !isSettled(entry));
-  const finished = lower.filter(isClosed);
+  const finished = lower.filter(isFinished);
   const isAllDone = finished.every(({ status }) => status === 'done');
   return (
     <>

@@ -3,7 +3,7 @@
 import { type ReactNode, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { isUnanswered } from '../../../../shared/domain/people/known-people.ts';
-import { isClosed, rosterOf, type Task } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished, rosterOf, type Task } from '../../../../shared/domain/registers/tasks.ts';
 import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { type AllRegisters, useRegisters } from '../../../session/library/use-registers.ts';
@@ -41,7 +41,7 @@ export function SeriesTasks(props: SeriesTasksProps): ReactNode {
   return all && <Tasks key={props.seriesId} {...props} all={all} />;
 }
 
-const isListed = (task: Task): boolean => !isClosed(task);
+const isListed = (task: Task): boolean => !isFinished(task);
 
 function Tasks({
   seriesId,

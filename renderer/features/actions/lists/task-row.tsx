@@ -1,7 +1,7 @@
 import { Lock, MessageSquareText } from 'lucide-react';
 import { memo, type ReactNode, useMemo, useState } from 'react';
 import { knowPeople } from '../../../../shared/domain/people/known-people.ts';
-import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished } from '../../../../shared/domain/registers/tasks.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -47,7 +47,7 @@ export const TaskRow = memo(function TaskRow(props: {
   return (
     <li data-id={reviewing && entry.id} className={styles.row}>
       <TaskTick entry={entry} />
-      <div className={cx(styles.words, isClosed({ status: statusNow }) && styles.closed)}>
+      <div className={cx(styles.words, isFinished({ status: statusNow }) && styles.finished)}>
         <TaskWords entry={entry} />
         {entry.confidential && <Lock size={13} role="img" aria-label={t('run.confidential')} />}
         <TaskTickets entry={entry} />

@@ -3,7 +3,7 @@
 import { addDays } from '../../../../shared/domain/calendar/zones.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
-import { isClosed, isInvented, type Task, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished, isInvented, type Task, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import type { Registers } from '../../../../shared/domain/series/series-registers.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { type Named, readName } from '../../../../shared/grammar/known-name.ts';
@@ -28,7 +28,7 @@ export function noteMentions(all: Registers, self: Self, today: CalendarDate): r
     task.progress.flatMap((note, index) => {
       const { of, history } = task;
       if (note.change || isPrivateList(of) || isInvented(task)) return [];
-      if (isClosed(task) && (note.date ?? '') < since) return [];
+      if (isFinished(task) && (note.date ?? '') < since) return [];
       const placed = history?.find(({ update }) => update.id === note.update);
       const by = placed?.update.by ?? of.people.find(({ id }) => id === note.by)?.name ?? '';
       const isOwn = note.by ? isMine({ of }, [note.by], self) : by !== '' && by === self.ownName;

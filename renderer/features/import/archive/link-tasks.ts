@@ -3,7 +3,7 @@
 import type { ActionId, MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import type { MeetingRecord, Person } from '../../../../shared/domain/meeting.ts';
 import { plainText } from '../../../../shared/domain/registers/registers.ts';
-import { isClosed, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import { mapItems } from '../../../../shared/domain/versions/said.ts';
 import { findStatus } from '../../../../shared/grammar/action-text.ts';
 import { namesIn } from '../../../../shared/grammar/name-list.ts';
@@ -52,7 +52,7 @@ export async function linkRepeatedTasks(
       id,
       owners,
       from: origin.line.day,
-      until: isClosed({ status }) ? day : null,
+      until: isFinished({ status }) ? day : null,
       hasOrigin: origin.line.carriedFrom === null,
     };
     spans.set(key, [...(spans.get(key) ?? []), span]);
@@ -120,13 +120,13 @@ function link(record: MeetingRecord, spans: Spans, spellings: Spellings): Meetin
     if (current) {
       seen.add(current.id);
       current.owners = owners;
-      if (isClosed(attrs)) current.until = date;
+      if (isFinished(attrs)) current.until = date;
       return {
         ...block,
         attrs: { ...attrs, id: current.id, carriedFrom: attrs.carriedFrom ?? current.from },
       };
     }
-    if (isClosed(attrs)) return block;
+    if (isFinished(attrs)) return block;
     // Otherwise, older minutes say nothing of a task that arose later.
     const orphan = known.find(({ from, hasOrigin }) => !hasOrigin && from > date);
     if (orphan) [orphan.from, orphan.hasOrigin] = [date, true];

@@ -7,7 +7,7 @@ import { mergeSpellings, type SpelledPerson } from '../../../../shared/domain/pe
 import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { planDay } from '../../../../shared/domain/plan/plan-times.ts';
 import { collectRegisters } from '../../../../shared/domain/registers/registers.ts';
-import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished } from '../../../../shared/domain/registers/tasks.ts';
 import { statedDate } from '../../../../shared/domain/run/held-dates.ts';
 import { guessRhythm } from '../../../../shared/domain/series/guess-rhythm.ts';
 import type { Recurrence } from '../../../../shared/domain/series/recurrence.ts';
@@ -100,7 +100,7 @@ export function isOldTask(
   lastHeld: CalendarDate | null,
   today: CalendarDate,
 ): boolean {
-  return !isClosed(task) && listedOn < (lastHeld ?? '') && (task.due ?? '') < today;
+  return !isFinished(task) && listedOn < (lastHeld ?? '') && (task.due ?? '') < today;
 }
 
 /** Maps each spelling of a name to the usual one. */

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
-import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished } from '../../../../shared/domain/registers/tasks.ts';
 import { hasStandingItems } from '../../../../shared/domain/series/inbox.ts';
 import { nextFirstDay } from '../../../../shared/domain/series/series.ts';
 import type { RegularMeeting } from '../../../../shared/domain/series/series-plan.ts';
@@ -69,7 +69,7 @@ export function useTeamField(): { readonly field: ReactNode; readonly team: Meet
   const [chosen, setChosen] = useState('none');
   const loose = (useRegisters()?.registers ?? []).filter(
     ({ meeting, kind, seriesId, actions }) =>
-      meeting !== id && !kind && !seriesId && !sharingOf(meeting).room?.guest && !actions.every(isClosed),
+      meeting !== id && !kind && !seriesId && !sharingOf(meeting).room?.guest && !actions.every(isFinished),
   );
   const teams = [...useEditableSeries().filter(({ plan }) => !plan?.rules.length), ...loose.slice(0, RECENT)];
   const team = teams.find(({ meeting }) => meeting === chosen);

@@ -43,7 +43,7 @@ function PaceOf(props: Props & { readonly live: RunItem }): ReactNode {
     t('run.pace.due', {
       title: titleOf(missed.item) ?? '',
       time: times.time(missed.at),
-      past: missed.isPast,
+      past: missed.hasPassed,
     });
   // In a narrow window the bar announces it, and the sidebar only repeats it.
   useAnnouncement((props.brief || !props.only) && due);

@@ -50,7 +50,7 @@ function People() {
   // Cut off from all, this computer knows of nobody whether they are still there.
   const listed = isOffline ? others : others.filter(isPresent);
   // With others here it may be held after all, and nobody stands in two lists.
-  const isPast = isUnrecorded && listed.length === 0;
+  const showsAttendees = isUnrecorded && listed.length === 0;
   const names = listed.map((person) => listedName(doc, people, person));
   // Who is in a room with others is here as well, though not in a list of the others.
   const missing = notHere(
@@ -70,8 +70,8 @@ function People() {
         <InTheRoom />
       ) : (
         <ExpectedPeople
-          title={t(isPast ? 'people.attendees' : 'people.expected')}
-          expected={isPast ? expected.filter(({ person }) => person.kind !== 'named') : missing}
+          title={t(showsAttendees ? 'people.attendees' : 'people.expected')}
+          expected={showsAttendees ? expected.filter(({ person }) => person.kind !== 'named') : missing}
           shortly={listed.length > 0}
         >
           <TakeButton label={t('people.takeAttendance')} />

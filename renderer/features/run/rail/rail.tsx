@@ -6,7 +6,7 @@ import { memo, type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import type { DayId } from '../../../../shared/domain/ids.ts';
 import type { Day } from '../../../../shared/domain/meeting.ts';
-import { isClosedSession } from '../../../../shared/domain/plan/confidential.ts';
+import { isConfidentialSection } from '../../../../shared/domain/plan/confidential.ts';
 import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -89,7 +89,7 @@ function DayLines({ day }: { readonly day: Day }) {
     <div ref={lines} className={styles.lines} {...handlers}>
       {day.blocks.map((block, index) => {
         const isFolded =
-          isClosedSession(block) &&
+          isConfidentialSection(block) &&
           agendaLines(block).every(({ id, kind }) => folded.has(id) || kind === 'break' || kind === 'close');
         const moderators = !isFolded && names(block.moderators);
         const title =

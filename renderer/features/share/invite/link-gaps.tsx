@@ -3,7 +3,7 @@
 import { Copy } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import { isClosed, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
 import { servedAt, withSender } from '../../../../shared/invite/stand-in.ts';
@@ -59,7 +59,7 @@ function Gap({ held, lacked }: { readonly held: SeriesPart; readonly lacked: Ser
     people: people.length,
     name: all.series.find(({ meeting }) => meeting === lacked.series)?.ownSeries ?? '',
     meetings: lacked.documents.filter(({ kind, isUntouched }) => !kind && !isUntouched).length,
-    tasks: tasks.filter((task) => ids.has(task.of.meeting) && !isClosed(task)).length,
+    tasks: tasks.filter((task) => ids.has(task.of.meeting) && !isFinished(task)).length,
   };
   return (
     <Strip boxed tone="warn" role="status" className={styles.archive}>

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import { isClosed, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../../shared/i18n/translate.ts';
@@ -65,7 +65,7 @@ function Offer({ seriesId, archive, holder, link }: ArchiveOfferProps): ReactNod
   const ids = new Set(archive.map(({ id }) => id));
   const count = archive.filter(({ kind, isUntouched }) => !kind && !isUntouched).length;
   const tasks = tasksOf(registers ? seriesIn(registers, seriesId).all : []).filter(
-    (task) => ids.has(task.of.meeting) && !isClosed(task),
+    (task) => ids.has(task.of.meeting) && !isFinished(task),
   ).length;
   const facts = [
     count > 0 ? t('share.archive.meetings', { count }) : t('share.archive.documents'),

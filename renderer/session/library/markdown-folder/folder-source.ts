@@ -5,12 +5,8 @@ import { readRegister } from '../../../../shared/doc/series/read-register.ts';
 import { wallTime } from '../../../../shared/domain/calendar/zones.ts';
 import type { MeetingRecord } from '../../../../shared/domain/meeting.ts';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
-import {
-  isPast,
-  type Series,
-  seriesIn,
-  seriesOfMeeting,
-} from '../../../../shared/domain/series/series-registers.ts';
+import { isPast } from '../../../../shared/domain/run/meeting-over.ts';
+import { type Series, seriesIn, seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
 import { withSeries } from '../../../../shared/domain/series/with-series.ts';
 import type { Instant, TimeZone } from '../../../../shared/domain/time.ts';
 import type { FolderChoice } from '../../../../shared/ipc/markdown-folder.ts';

@@ -2,7 +2,7 @@
 
 import { useCallback, useSyncExternalStore } from 'react';
 import { wasStarted } from '../../../../shared/domain/run/run-log.ts';
-import { isPast } from '../../library/gate.ts';
+import { isPastOrPublished } from '../../library/gate.ts';
 import type { Services } from '../../services.tsx';
 import { useOpenMeeting } from '../meeting-context.tsx';
 import type { OpenMeeting } from '../open-meeting.ts';
@@ -12,7 +12,7 @@ type Reader = Pick<Services, 'me' | 'now' | 'ownZone'>;
 
 function isAudience(open: OpenMeeting, services: Reader): boolean {
   const meeting = open.meeting.getState();
-  if (!wasStarted(meeting.run) && !isPast(services, meeting)) return false;
+  if (!wasStarted(meeting.run) && !isPastOrPublished(services, meeting)) return false;
   return open.access.getState().kind !== 'edit' || !readRunners(open, services).includesMe;
 }
 

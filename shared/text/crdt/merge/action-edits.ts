@@ -1,5 +1,5 @@
 // The details of an action or a motion are set for the line that their writer saw. Where somebody else deleted or converted it
-// meanwhile, or changed the words of an action that was being closed, the two edits are rivals.
+// meanwhile, or changed the words of an action that was being finished, the two edits are rivals.
 
 import { type Fields, LINE_TYPES } from '../../flatten.ts';
 import { textOf } from '../../runs.ts';
@@ -22,7 +22,7 @@ import { type Head, type History, NOW, type View } from './history.ts';
 import { versionIn } from './overlaps.ts';
 import { wordsOf } from './words.ts';
 
-const CLOSED: readonly unknown[] = ['done', 'cancelled'];
+const FINISHED: readonly unknown[] = ['done', 'cancelled'];
 
 /** Stands for a `type` that an undo has deleted. It is derived, never stored. */
 export const UNDONE_TYPE = 'undoneType';
@@ -133,23 +133,23 @@ export function withDeletion(history: History, segment: Segment, writes: readonl
   return { ...segment, conflicts: [{ name: 'state', versions }, ...segment.conflicts] };
 }
 
-/** Adds the choice between closed and open to an action that was reworded while somebody closed it. */
+/** Adds the choice between finished and open to an action that was reworded while somebody finished it. */
 export function withRewording(history: History, segment: Segment, writes: readonly FieldWrite[]): Segment {
   const { fields, writers, conflicts, spans } = segment;
-  if (fields.type !== 'actionItem' || !CLOSED.includes(fields.status)) return segment;
-  const closing = writes.find((write) => write === writers.status && isDetail(write));
-  if (!closing || conflicts.some(({ name }) => name === 'status')) return segment;
+  if (fields.type !== 'actionItem' || !FINISHED.includes(fields.status)) return segment;
+  const finishing = writes.find((write) => write === writers.status && isDetail(write));
+  if (!finishing || conflicts.some(({ name }) => name === 'status')) return segment;
   const chars = unitsOf(spans);
-  const view = history.viewOf(closing);
+  const view = history.viewOf(finishing);
   // An undo notes no view, and is a head only where somebody wrote on in the words.
   const rival =
-    history.heads(chars, NOW).find((head) => isRival(history, head, closing))?.op ??
+    history.heads(chars, NOW).find((head) => isRival(history, head, finishing))?.op ??
     chars
       .flatMap((char) => history.opsOn(char))
       .find((op) => history.ownerOf(op) !== undefined && !view.sees(op));
   const seen = chars.filter((char) => history.shows(char, view));
   if (!rival || wording(seen) === wording(chars.filter(isVisible))) return segment;
-  const versions = [closing, { client: rival.client, value: null }];
+  const versions = [finishing, { client: rival.client, value: null }];
   const conflict: FieldConflict = { name: 'status', versions, isReworded: true };
   return { ...segment, conflicts: [...conflicts, conflict] };
 }

@@ -28,7 +28,7 @@ test('an open meeting is synced once a colleague has it in the background', asyn
   await ana.synced(id);
 });
 
-test('so is a closed one, but not while a file has no copy', async () => {
+test('a meeting that is not open is synced once a colleague has it, but not while a file has no copy', async () => {
   const { ana, ben, open, invite, id, sha256 } = await start(2_200_000);
   await open.dispose();
   await ben.join(invite);

@@ -10,7 +10,7 @@ import { listMeetings } from '../../../../renderer/session/library/read-library.
 import { adoptMeetings } from '../../../../renderer/session/series/adopt-meetings.ts';
 import { listSeries } from '../../../../renderer/session/series/series-list.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
-import { isClosed } from '../../../../shared/domain/registers/tasks.ts';
+import { isFinished } from '../../../../shared/domain/registers/tasks.ts';
 import { nextMeetingId, occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import type { Instant } from '../../../../shared/domain/time.ts';
 import { decodeInvite } from '../../../../shared/invite/find-invite.ts';
@@ -57,7 +57,7 @@ test('the three links of c126677e work, and the series link gives one series wit
     { name: 'Lighthouse keepers', document: { kind: 'series' }, meetings: { length: 2 } },
   ]);
   const tasks = await deskOf(member.services).tasks();
-  expect(tasks.filter((task) => !isClosed(task)).map(({ text }) => text)).toEqual([
+  expect(tasks.filter((task) => !isFinished(task)).map(({ text }) => text)).toEqual([
     expect.stringContaining('paint the railing'),
   ]);
   expect(await listMeetings(editor.library)).toHaveLength(1);

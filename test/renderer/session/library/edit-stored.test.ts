@@ -26,7 +26,7 @@ beforeEach(() => {
   testPage();
 });
 
-/** A closed meeting with one action item, and its register as the report sees it. */
+/** A stored meeting with one action item, and its register as the report sees it. */
 async function withAction() {
   const session = await startTestSession();
   const open = await session.open();

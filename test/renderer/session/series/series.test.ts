@@ -557,7 +557,7 @@ test('a guest without the series runs the meeting: a colleague who is there reco
   ).toBeUndefined();
 });
 
-test('a meeting that is closed lists what background sync has just written to it', async () => {
+test('a meeting that is not open lists what background sync has just written to it', async () => {
   const { open, library, tasks } = await team(weekly('2026-10-27'));
   const meeting = await open(FIRST);
   const background = await library.open(FIRST);

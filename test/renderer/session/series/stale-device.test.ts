@@ -63,7 +63,7 @@ function exchange(one: Y.Doc, other: Y.Doc): void {
   Y.applyUpdate(other, first);
 }
 
-test('D151 a merge holds as soon as the two copies meet, also in a meeting that is closed', async () => {
+test('D151 a merge holds as soon as the two copies meet, also in a meeting that is not open', async () => {
   const { dana, tom, third } = await apart(0);
   for (const each of [dana, tom]) await each.visit(third, () => {});
   await send(tom, dana);

@@ -217,7 +217,7 @@ test('a series’ own documents are not counted or backed up as meetings, and al
     expect(labels).toContainEqual(expect.objectContaining({ kind, title: 'Board', date: null }));
 });
 
-test('an erasure is not done while its safety copy cannot be replaced, in an open meeting or a closed one', async () => {
+test('an erasure is not done while its safety copy cannot be replaced, whether the meeting is open or not', async () => {
   const { disk, library, id, meeting, now } = await start();
   await disk.copy();
   const refusal = vi.spyOn(disk.copies, 'set').mockImplementation(() => {

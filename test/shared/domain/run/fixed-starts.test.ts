@@ -124,7 +124,7 @@ describe('free time before a fixed start', () => {
     expect(look([talk, pause, later], '10:08').warning).toEqual({
       kind: 'late',
       behind: minutes(8),
-      missed: { item: B, at: at('10:00'), isPast: true },
+      missed: { item: B, at: at('10:00'), hasPassed: true },
     });
     expect(look([talk, pause, later], '09:58').warning).toBeNull();
   });

@@ -88,10 +88,10 @@ describe('a day is late', () => {
     const missed = { item: C, at: at('10:00') };
     expect(warning(withFixed('10:00'), '09:40', begun('09:00'))).toMatchObject({
       behind: minutes(10),
-      missed: { ...missed, isPast: false },
+      missed: { ...missed, hasPassed: false },
     });
     expect(warning(withFixed('10:00'), '10:01', begun('09:00'))).toMatchObject({
-      missed: { ...missed, isPast: true },
+      missed: { ...missed, hasPassed: true },
     });
   });
 

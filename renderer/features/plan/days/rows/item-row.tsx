@@ -9,7 +9,7 @@ import type { BlockId, ItemId } from '../../../../../shared/domain/ids.ts';
 import type { AgendaItem } from '../../../../../shared/domain/meeting.ts';
 import { parseEstimate } from '../../../../../shared/domain/plan/estimate.ts';
 import { itemEstimate } from '../../../../../shared/domain/plan/plan-times.ts';
-import { isClosed } from '../../../../../shared/domain/registers/tasks.ts';
+import { isFinished } from '../../../../../shared/domain/registers/tasks.ts';
 import { deltaWord } from '../../../../../shared/domain/run/run-report.ts';
 import { readsAsReview } from '../../../../../shared/domain/series/review-title.ts';
 import { isReviewItem } from '../../../../../shared/domain/series/standing.ts';
@@ -256,6 +256,6 @@ function ReviewCount({ item }: { readonly item: ItemId }): ReactNode {
 }
 
 function Count(): ReactNode {
-  const count = useReview()?.tasks.filter((task) => !isClosed(task)).length ?? 0;
+  const count = useReview()?.tasks.filter((task) => !isFinished(task)).length ?? 0;
   return count > 0 && <Chip>{t('actions.review.count', { count })}</Chip>;
 }
