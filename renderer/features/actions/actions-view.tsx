@@ -15,7 +15,6 @@ import { rosterOf, tasksOf } from '../../../shared/domain/registers/tasks.ts';
 import { ticketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import { t } from '../../../shared/i18n/translate.ts';
 import { datedName } from '../../../shared/publish/dated-name.ts';
-import type { EditMeeting } from '../../session/library/edit-stored.ts';
 import { useRegisters } from '../../session/library/use-registers.ts';
 import { useTranscriptCues } from '../../session/meeting/files/use-transcript-cues.ts';
 import { useLocked, useOpenMeeting, useReadOnly } from '../../session/meeting/meeting-context.tsx';
@@ -28,7 +27,6 @@ import styles from './actions-view.module.css';
 import { DecisionsPane } from './decisions/decisions-pane.tsx';
 import { RemarksPane, remarkEntries } from './decisions/remarks-pane.tsx';
 import { ActionDetails } from './details/action-details.tsx';
-import { useWriteOpen } from './editing/use-write.ts';
 import { LastSynced } from './last-synced.tsx';
 import { ReviewList } from './lists/review-tasks.tsx';
 import { isOpen } from './model/action-entry.ts';
@@ -85,7 +83,6 @@ export function ActionsView({ record, lineHref, allHref, onAdd }: ActionsViewPro
     ]);
   }, [register, others, all]);
   const { me, sayWho } = useMe(people);
-  const write = useWriteOpen();
   const [shown, setShown] = useState<'actions' | 'decisions' | 'remarks'>('actions');
   // Where nothing is left to do, what was done is what one came to see.
   const [start] = useState(() => ({
@@ -95,7 +92,7 @@ export function ActionsView({ record, lineHref, allHref, onAdd }: ActionsViewPro
     order: BY_DUE,
   }));
   const [look, setLook] = useFilters(id, start);
-  const state = useActions({ registers, others, write, look, people, me, ownName: user.name, today });
+  const state = useActions({ registers, others, look, people, me, ownName: user.name, today });
   const { edit, found, chosen } = state;
   const review = useReview();
   const remarks = useMemo(() => remarkEntries(registers), [registers]);
@@ -186,9 +183,9 @@ export function ActionsView({ record, lineHref, allHref, onAdd }: ActionsViewPro
               }
             />
           ) : shown === 'decisions' ? (
-            <MeetingDecisions register={register} others={others} write={write} />
+            <MeetingDecisions register={register} others={others} />
           ) : (
-            <RemarksPane entries={remarks} write={write} />
+            <RemarksPane entries={remarks} />
           )}
         </main>
         {shown === 'actions' && chosen && (
@@ -205,7 +202,6 @@ export function ActionsView({ record, lineHref, allHref, onAdd }: ActionsViewPro
 function MeetingDecisions(props: {
   readonly register: MeetingRegister;
   readonly others: readonly MeetingRegister[];
-  readonly write: EditMeeting;
 }) {
   const { register, others } = props;
   const [look, setLook] = useState({ text: '', place: '' });
@@ -214,7 +210,6 @@ function MeetingDecisions(props: {
     <DecisionsPane
       decisions={decisions}
       only={register.meeting}
-      write={props.write}
       look={look}
       onLook={(change) => setLook((before) => ({ ...before, ...change }))}
       places={itemPlaces(register.decisions)}

@@ -6,8 +6,8 @@ import type { KnownPeople } from '../../../shared/domain/people/known-people.ts'
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import type { TicketAddresses } from '../../../shared/domain/registers/tickets.ts';
 import type { CalendarDate } from '../../../shared/domain/time.ts';
-import type { Edit } from './editing/use-editing.ts';
 import type { ActionEntry } from './model/action-entry.ts';
+import type { Edit } from './use-editing.ts';
 
 /** Address of a line in the minutes. */
 export type LineHref = (meeting: MeetingId, item: ItemId, line: string) => string;

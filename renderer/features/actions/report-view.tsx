@@ -17,7 +17,6 @@ import styles from './actions-view.module.css';
 import { DecisionsPane } from './decisions/decisions-pane.tsx';
 import { RemarksPane, remarkEntries } from './decisions/remarks-pane.tsx';
 import { ActionDetails } from './details/action-details.tsx';
-import { useWriteStored } from './editing/use-write.ts';
 import { AddTaskButton } from './lists/add-task-dialog.tsx';
 import { isTaskList, taskReference } from './model/action-entry.ts';
 import { BY_DUE, type GroupBy } from './model/arrange-actions.ts';
@@ -50,7 +49,6 @@ function Report({ lineHref, target, all }: ReportViewProps & { readonly all: All
   const { registers, missing } = all;
   const today = wallTime(now(), ownZone).date;
   const { people, me, ownId, ownName, sayWho } = useSelf(all);
-  const write = useWriteStored();
   const [look, setLook, keepLook] = useFilters('all', {
     ...NO_FILTER,
     who: me === null ? '' : ME,
@@ -59,7 +57,7 @@ function Report({ lineHref, target, all }: ReportViewProps & { readonly all: All
     order: BY_DUE,
   });
   const [shown, setShown] = useState<'actions' | 'decisions' | 'remarks'>('actions');
-  const state = useActions({ registers, write, look, people, me, ownId, ownName, today });
+  const state = useActions({ registers, look, people, me, ownId, ownName, today });
   const { entries, edit, found, chosen } = state;
   const named = target ? entries.filter(({ id }) => id === target) : [];
   const wanted = named.find(({ of }) => isTaskList(of)) ?? named[0];
@@ -133,12 +131,11 @@ function Report({ lineHref, target, all }: ReportViewProps & { readonly all: All
               missing={missing}
             />
           ) : shown === 'remarks' ? (
-            <RemarksPane entries={remarks} write={write} />
+            <RemarksPane entries={remarks} />
           ) : (
             <DecisionsPane
               decisions={decisions}
               only={null}
-              write={write}
               look={look}
               onLook={setLook}
               places={places}

@@ -59,6 +59,17 @@ export function editStored(services: EditServices): EditMeeting {
   };
 }
 
+/** Edits any meeting from the page of `open`, if there is one. An undo that outlives that meeting's session goes to the disk. */
+export function editFrom(
+  services: EditServices,
+  open: { readonly id: MeetingId; readonly doc: Y.Doc; mayEdit(): boolean } | null,
+): EditMeeting {
+  return (id, act, exception) => {
+    const edit = id === open?.id && open.mayEdit() ? editOpen(open.doc) : editStored(services);
+    return edit(id, act, id === open?.id ? 'correction' : exception);
+  };
+}
+
 async function openAndEdit(
   services: EditServices,
   id: MeetingId,

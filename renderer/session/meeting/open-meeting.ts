@@ -57,6 +57,8 @@ export interface OpenMeeting {
   readonly saving: StoreApi<SaveState>;
   readonly undo: Omit<Undo, 'dispose'>;
   readonly access: StoreApi<Access>;
+  /** False while the meeting is read-only, and after `dispose`. */
+  mayEdit(): boolean;
   readonly versions: Versions;
   /** Working together; `alone` for a meeting that was never shared. */
   readonly sync: MeetingSync;
@@ -231,6 +233,7 @@ export async function openMeeting(
     doc,
     ...session.parts,
     access: access.store,
+    mayEdit,
     versions,
     sync,
     files,

@@ -1,10 +1,10 @@
 // Where a device stores the updates of action items that are made between meetings, and what keeps them when a meeting goes.
 
 import { recordReview } from '../../../shared/doc/follow-up/review.ts';
-import { type UpdateWrite, writeUpdates } from '../../../shared/doc/follow-up/updates.ts';
+import { writeUpdates } from '../../../shared/doc/follow-up/updates.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { copyOfUpdate } from '../../../shared/domain/follow-up/exported.ts';
-import { keyOf } from '../../../shared/domain/follow-up/updates.ts';
+import { keyOf, type UpdateWrite } from '../../../shared/domain/follow-up/updates.ts';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { namedIn } from '../../../shared/domain/registers/current-state.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';

@@ -1,4 +1,5 @@
 import type * as Y from 'yjs';
+import type { Details } from '../../domain/follow-up/updates.ts';
 import type { ActionId, DecisionId, ItemId, RemarkId } from '../../domain/ids.ts';
 import type { ProgressLine } from '../../domain/registers/register-lines.ts';
 import {
@@ -12,7 +13,7 @@ import {
 } from '../../text/crdt/lines.ts';
 import type { Line } from '../../text/crdt/model.ts';
 import type { Fields } from '../../text/flatten.ts';
-import type { ActionItemNode, LineNode } from '../../text/rich-text.ts';
+import type { LineNode } from '../../text/rich-text.ts';
 import { textOf, toRuns } from '../../text/runs.ts';
 import { noteCutsSeen } from '../cut-lines.ts';
 import { command } from '../entity.ts';
@@ -20,12 +21,8 @@ import { findEntity } from '../locate.ts';
 import { textsListedUnder } from '../moved-lines.ts';
 import { overrideInherited } from '../series/old-copies.ts';
 
-export type ActionPatch = Partial<
-  Pick<ActionItemNode['attrs'], 'assignees' | 'helpers' | 'due' | 'status' | 'deferredTo'>
->;
-
 /** Edits an action item where it stands, in the item's preparation notes or minutes. */
-export function editAction(doc: Y.Doc, item: ItemId, action: ActionId, patch: ActionPatch): boolean {
+export function editAction(doc: Y.Doc, item: ItemId, action: ActionId, patch: Partial<Details>): boolean {
   return edit(doc, findLine(doc, item, 'actionItem', action), patch);
 }
 

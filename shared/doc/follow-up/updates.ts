@@ -2,8 +2,12 @@
 
 import type * as Y from 'yjs';
 import { compare } from '../../base/sorted.ts';
-import { type ActionUpdate, type FieldChange, ROLES } from '../../domain/follow-up/updates.ts';
-import type { NamedPerson } from '../../domain/series/from-series.ts';
+import {
+  type ActionUpdate,
+  type FieldChange,
+  ROLES,
+  type UpdateWrite,
+} from '../../domain/follow-up/updates.ts';
 import { DATE, isCalendarDate, STATUS } from '../../text/rich-text-attrs.ts';
 import { MAX_ENTRIES } from '../check-document.ts';
 import { addEntity, command, lastKey } from '../entity.ts';
@@ -53,13 +57,6 @@ export function readUpdates(doc: Y.Doc): readonly ActionUpdate[] {
   return [...updatesOf(doc)]
     .flatMap(([id, value]) => readUpdate(id, value))
     .sort((a, b) => a.at - b.at || compare(a.id, b.id));
-}
-
-export interface UpdateWrite {
-  readonly add: readonly ActionUpdate[];
-  readonly remove?: readonly ActionUpdate[];
-  /** The people whom the added updates assign. The document lists them as mentioned, unless it has them. */
-  readonly people?: readonly NamedPerson[];
 }
 
 export function writeUpdates(doc: Y.Doc, { add, remove = [], people = [] }: UpdateWrite): true {

@@ -127,3 +127,10 @@ export interface ReviewFacts extends Pick<StoredFollowUp, 'seenUpdates'> {
   /** Somebody took the confidential mark off its review item. */
   readonly isReviewUnmarked?: true;
 }
+
+export interface UpdateWrite {
+  readonly add: readonly ActionUpdate[];
+  readonly remove?: readonly ActionUpdate[];
+  /** The people whom the added updates assign. The document lists them as mentioned, unless it has them. */
+  readonly people?: readonly { readonly id: PersonId; readonly name: string }[];
+}

@@ -1,15 +1,15 @@
 // One person's copies of the documents of a weekly series, and what they can do to its action items.
 
 import * as Y from 'yjs';
-import { routeChange } from '../../../renderer/features/actions/follow-up/route-change.ts';
 import { entryOf, reviewEntry } from '../../../renderer/features/actions/model/action-entry.ts';
-import { type ActionChange, applyChanges } from '../../../renderer/features/actions/model/change-action.ts';
+import { applyChanges } from '../../../renderer/session/actions/change-actions.ts';
 import { publishMinutes } from '../../../shared/doc/commands/publish.ts';
 import { appendRunEvent } from '../../../shared/doc/commands/run.ts';
 import { openReviewNote, recordReview } from '../../../shared/doc/follow-up/review.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { writeRichText } from '../../../shared/doc/texts.ts';
+import { type ActionChange, routeChange } from '../../../shared/domain/follow-up/route-change.ts';
 import type { ActionId, MeetingId } from '../../../shared/domain/ids.ts';
 import { plainText } from '../../../shared/domain/registers/registers.ts';
 import { tasksOf } from '../../../shared/domain/registers/tasks.ts';

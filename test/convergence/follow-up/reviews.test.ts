@@ -1,8 +1,8 @@
 import { strToU8 } from 'fflate';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { applyChanges, inverseOf } from '../../../renderer/features/actions/model/change-action.ts';
 import { findQuestions } from '../../../renderer/features/publish/questions/find-questions.ts';
+import { applyChanges, inverseOf } from '../../../renderer/session/actions/change-actions.ts';
 import { buildFacts } from '../../../renderer/storage/lists/meeting-summary.ts';
 import { editEntity, removeEntity } from '../../../shared/doc/change.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';

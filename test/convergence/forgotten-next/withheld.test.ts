@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { encodeStateAsUpdate } from 'yjs';
 import { renderOutput } from '../../../electron/cli/render-output.ts';
 import type { ActionEntry } from '../../../renderer/features/actions/model/action-entry.ts';
-import { applyChanges } from '../../../renderer/features/actions/model/change-action.ts';
+import { applyChanges } from '../../../renderer/session/actions/change-actions.ts';
 import { changesBetween } from '../../../shared/doc/changes-between.ts';
 import { editItem } from '../../../shared/doc/commands/items.ts';
 import { copyText } from '../../../shared/doc/copy-text.ts';

@@ -2,14 +2,12 @@
 
 import { createElement } from 'react';
 import { renderToString } from 'react-dom/server';
-import { type Edit, useEditing } from '../../../renderer/features/actions/editing/use-editing.ts';
-import { useWriteOpen, useWriteStored } from '../../../renderer/features/actions/editing/use-write.ts';
 import {
   type ActionEntry,
   actionEntries,
   reviewEntry,
 } from '../../../renderer/features/actions/model/action-entry.ts';
-import { type ActionChange, toStatus } from '../../../renderer/features/actions/model/change-action.ts';
+import { type Edit, useEditing } from '../../../renderer/features/actions/use-editing.ts';
 import { MeetingContext } from '../../../renderer/session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../../renderer/session/meeting/open-meeting.ts';
 import { todayIn } from '../../../renderer/session/series/series-services.ts';
@@ -17,6 +15,7 @@ import { type Services, ServicesContext } from '../../../renderer/session/servic
 import { ToastContext, type Toasts } from '../../../renderer/ui/overlays/toast.tsx';
 import { readRegister } from '../../../shared/doc/series/read-register.ts';
 import { addDays } from '../../../shared/domain/calendar/zones.ts';
+import { type ActionChange, toStatus } from '../../../shared/domain/follow-up/route-change.ts';
 import type { MeetingRegister } from '../../../shared/domain/registers/register-lines.ts';
 import { isPast } from '../../../shared/domain/run/meeting-over.ts';
 import { reviewOf } from '../../../shared/domain/series/review.ts';
@@ -36,10 +35,9 @@ const TOASTS = { show: () => {}, drop: () => {} } as unknown as Toasts;
 function List(props: {
   readonly entries: readonly ActionEntry[];
   readonly reviewing: MeetingRegister | undefined;
-  readonly useWrite: typeof useWriteOpen;
   readonly onEdit: (edit: Edit) => void;
 }): null {
-  props.onEdit(useEditing(props.entries, props.useWrite(), props.reviewing).edit);
+  props.onEdit(useEditing(props.entries, props.reviewing).edit);
   return null;
 }
 
@@ -52,11 +50,10 @@ function editIn(
   const onEdit = (given: Edit) => {
     edit = given;
   };
-  const useWrite = shown ? useWriteOpen : useWriteStored;
   const page = createElement(
     MeetingContext,
     { value: shown },
-    createElement(List, { entries, reviewing, useWrite, onEdit }),
+    createElement(List, { entries, reviewing, onEdit }),
   );
   const toasts = createElement(ToastContext, { value: TOASTS }, page);
   renderToString(createElement(ServicesContext, { value: services as unknown as Services }, toasts));

@@ -1,11 +1,12 @@
 // Writes follow-up as release 0.5.0 did: into the action item's own line, with marks.
 
 import type * as Y from 'yjs';
-import { type ActionPatch, editAction, noteProgress } from '../../../shared/doc/commands/actions.ts';
+import { editAction, noteProgress } from '../../../shared/doc/commands/actions.ts';
 import { rewordAction } from '../../../shared/doc/commands/rewrite-action.ts';
 import { copyNoteMarks } from '../../../shared/doc/follow-up/old-notes.ts';
 import { reviewEntriesOf } from '../../../shared/doc/follow-up/review.ts';
 import { readRecord } from '../../../shared/doc/record.ts';
+import type { Details } from '../../../shared/domain/follow-up/updates.ts';
 import type { ActionId, ItemId } from '../../../shared/domain/ids.ts';
 import type { ProgressLine } from '../../../shared/domain/registers/register-lines.ts';
 import { collectRegisters, keyedNotes } from '../../../shared/domain/registers/registers.ts';
@@ -27,7 +28,7 @@ export function addOldNote(doc: Y.Doc, item: ItemId, id: ActionId, note: Progres
 export function makeOldChange(
   doc: Y.Doc,
   task: Task,
-  { text: words, ...after }: ActionPatch & { text?: string },
+  { text: words, ...after }: Partial<Details> & { text?: string },
   note: Pick<ProgressLine, 'date' | 'review'>,
 ): string {
   editAction(doc, task.item, task.id, after);

@@ -8,11 +8,9 @@ import type { DecisionId, MeetingId } from '../../../../shared/domain/ids.ts';
 import { decisionLabel } from '../../../../shared/domain/registers/register-lines.ts';
 import { statedIn } from '../../../../shared/domain/run/held-dates.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
-import type { EditMeeting } from '../../../session/library/edit-stored.ts';
 import { type Choice, Select } from '../../../ui/controls/select.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
 import { isTouchScreen, keyNames } from '../../../ui/keyboard/kbd.tsx';
-import { useLineEdit } from '../editing/use-line-edit.ts';
 import { itemWords, meetingTitle } from '../model/action-entry.ts';
 import {
   type DecisionEntry,
@@ -29,12 +27,12 @@ import table from '../table/register-table.module.css';
 import { RegisterTable } from '../table/register-table.tsx';
 import type { Look } from '../table/use-filters.ts';
 import { DecisionRow } from './decision-row.tsx';
+import { useLineEdit } from './use-line-edit.ts';
 
 export function DecisionsPane(props: {
   readonly decisions: Decisions;
   /** Only those of this meeting are listed; `null` for all. */
   readonly only: MeetingId | null;
-  readonly write: EditMeeting;
   readonly look: Pick<Look, 'text' | 'place'>;
   readonly onLook: (change: Partial<Pick<Look, 'text' | 'place'>>) => void;
   readonly places: readonly Choice[];
@@ -42,7 +40,7 @@ export function DecisionsPane(props: {
 }) {
   const { decisions, only, look, onLook } = props;
   const { isReport } = useRegister();
-  const edit = useLineEdit(props.write);
+  const edit = useLineEdit();
   const own = useMemo(
     () => decisions.entries.filter(({ of }) => only === null || of.meeting === only),
     [decisions, only],

@@ -7,7 +7,6 @@ import { numberText } from '../../../../shared/domain/registers/line-numbers.ts'
 import type { MeetingRegister, RemarkLine } from '../../../../shared/domain/registers/register-lines.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { LINE_KINDS, needsFollowUp } from '../../../../shared/text/line-kinds.ts';
-import type { EditMeeting } from '../../../session/library/edit-stored.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
 import { Tick } from '../../../ui/controls/tick.tsx';
 import { Empty } from '../../../ui/display/empty.tsx';
@@ -15,7 +14,6 @@ import { settledLabel } from '../../../ui/text/line-looks.ts';
 import { ConfidentialMark } from '../details/confidential-mark.tsx';
 import { FromLink } from '../details/from-link.tsx';
 import { LineText } from '../details/task-tickets.tsx';
-import { useLineEdit } from '../editing/use-line-edit.ts';
 import { itemWords } from '../model/action-entry.ts';
 import { holdsAll, wordsOf } from '../model/find-actions.ts';
 import { useRegister } from '../register-context.ts';
@@ -24,6 +22,7 @@ import { FindField } from '../table/filter-bar.tsx';
 import table from '../table/register-table.module.css';
 import { RegisterTable } from '../table/register-table.tsx';
 import { useSentRows } from '../table/use-sent-rows.ts';
+import { useLineEdit } from './use-line-edit.ts';
 
 interface RemarkEntry extends RemarkLine {
   readonly key: string;
@@ -42,13 +41,10 @@ function saidOf(entry: RemarkEntry): string {
   return `${entry.text} ${itemWords(entry)} ${entry.of.title}`;
 }
 
-export function RemarksPane(props: {
-  readonly entries: readonly RemarkEntry[];
-  readonly write: EditMeeting;
-}) {
+export function RemarksPane(props: { readonly entries: readonly RemarkEntry[] }) {
   const { entries } = props;
   const { isReport } = useRegister();
-  const edit = useLineEdit(props.write);
+  const edit = useLineEdit();
   const [text, setText] = useState('');
   const shown = useMemo(() => {
     const words = wordsOf(text);

@@ -1,10 +1,10 @@
+import { toStatus } from '../../../../shared/domain/follow-up/route-change.ts';
 import { statedIn } from '../../../../shared/domain/run/held-dates.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../../shared/text/rich-text.ts';
 import { STATUSES } from '../../../../shared/text/rich-text-attrs.ts';
 import { InPlaceSelect } from '../../../ui/editing/in-place.tsx';
 import { type ActionEntry, isTaskList, meetingTitle } from '../model/action-entry.ts';
-import { toStatus } from '../model/change-action.ts';
 import { useRegister } from '../register-context.ts';
 import styles from '../table/register-table.module.css';
 import { dueWords } from './due-cell.tsx';

@@ -1,6 +1,7 @@
 // Tells the open meeting's texts what became of their action items, takes their ticks, and shows the history of one.
 
 import { type ReactNode, use, useEffect, useMemo, useState } from 'react';
+import { isFollowUp, toStatus } from '../../../../shared/domain/follow-up/route-change.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useRegisters } from '../../../session/library/use-registers.ts';
@@ -9,14 +10,11 @@ import { useToday } from '../../../session/series/use-today.ts';
 import { Dialog } from '../../../ui/overlays/dialog.tsx';
 import { type FollowedLine, FollowUpContext } from '../../../ui/text/follow-up.ts';
 import { dueWords } from '../details/due-cell.tsx';
-import { useEditing } from '../editing/use-editing.ts';
-import { useWriteOpen } from '../editing/use-write.ts';
 import { TaskList } from '../lists/task-list.tsx';
 import { type ActionEntry, actionEntries } from '../model/action-entry.ts';
-import { toStatus } from '../model/change-action.ts';
 import type { LineHref } from '../register-context.ts';
+import { useEditing } from '../use-editing.ts';
 import { currentDetailsIn } from './current-details.ts';
-import { isFollowUp } from './route-change.ts';
 
 function newsOf(
   { history = [], status, agreed }: ActionEntry,
@@ -45,7 +43,7 @@ export function FollowedLines({ lineHref }: { readonly lineHref: LineHref }): Re
       registers.filter((of) => of !== own),
     ).filter((entry) => !entry.later && isFollowUp(entry, true, { today, open: id, isOver, registers }));
   }, [registers, id, today, isOver]);
-  const { entries, edit } = useEditing(followed, useWriteOpen());
+  const { entries, edit } = useEditing(followed);
   const [shown, setShown] = useState<string | null>(null);
   const isRead = registers !== undefined;
   useEffect(() => {

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useCallback, useEffect, useMemo } from 'react';
 import { recordReview } from '../../../../shared/doc/follow-up/review.ts';
+import { isReviewedAfter } from '../../../../shared/domain/follow-up/route-change.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
 import {
@@ -13,12 +14,10 @@ import {
 import { type OpenReview, useReview } from '../../../session/meeting/use-review.ts';
 import { useToday } from '../../../session/series/use-today.ts';
 import { ConfidentialLine } from '../../../ui/display/confidential-line.tsx';
-import { type Edit, useEditing } from '../editing/use-editing.ts';
-import { useWriteOpen } from '../editing/use-write.ts';
 import { ConfidentialNote, OrphanedNotes, ReviewNote } from '../follow-up/review-note.tsx';
-import { isReviewedAfter } from '../follow-up/route-change.ts';
 import { type ActionEntry, entryOf, reviewEntry } from '../model/action-entry.ts';
 import type { LineHref } from '../register-context.ts';
+import { type Edit, useEditing } from '../use-editing.ts';
 import { FoldedTasks } from './folded-tasks.tsx';
 import styles from './task-list.module.css';
 import { TaskSection } from './task-list.tsx';
@@ -54,12 +53,11 @@ function useRows(
   isOver: boolean,
   isList: boolean,
 ): ReturnType<typeof useEditing> {
-  const [write, today] = [useWriteOpen(), useToday()];
+  const today = useToday();
   // The document may not name the series that lists it.
   const own = useMemo(() => ({ ...register, seriesId: series.id }), [register, series.id]);
   const now = useEditing(
     useMemo(() => (isOver ? tasks.map(entryOf) : []), [tasks, isOver]),
-    write,
     own,
   );
   const left = useMemo(
@@ -72,7 +70,7 @@ function useRows(
       }),
     [tasks, now.entries, own, series, today],
   );
-  const then = useEditing(left, write, own);
+  const then = useEditing(left, own);
   const edit = useCallback<Edit>(
     (changes, words) => (isOver && !changes[0]?.entry.current ? now.edit : then.edit)(changes, words),
     [isOver, now.edit, then.edit],

@@ -2,22 +2,17 @@
 
 import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import {
-  type RemovedAction,
-  removeAction,
-  restoreAction,
-} from '../../../../shared/doc/commands/rewrite-action.ts';
+import { toStatus } from '../../../../shared/domain/follow-up/route-change.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { useIsFinding } from '../../../editor/find/is-finding.ts';
+import { type ActionWrite, changeActions } from '../../../session/actions/change-actions.ts';
 import { useIsAmending } from '../../../session/meeting/meeting-context.tsx';
+import { useServices } from '../../../session/services.tsx';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Tick } from '../../../ui/controls/tick.tsx';
 import { InlineText } from '../../../ui/editing/inline-text.tsx';
-import { useLineEdit } from '../editing/use-line-edit.ts';
-import { useWriteStored } from '../editing/use-write.ts';
-import type { ActionEntry } from '../model/action-entry.ts';
-import { isTaskList } from '../model/action-entry.ts';
-import { toStatus } from '../model/change-action.ts';
+import { useToasts } from '../../../ui/overlays/toast.tsx';
+import { type ActionEntry, isTaskList, meetingTitle } from '../model/action-entry.ts';
 import { useRegister } from '../register-context.ts';
 import styles from './task-list.module.css';
 
@@ -79,18 +74,17 @@ export function TaskWords({ entry, as }: Props & { readonly as?: 'h2' }): ReactN
 
 /** For a task of a task list. One of a meeting is deleted in its minutes. */
 export function DeleteTask({ entry }: Props): ReactNode {
-  const editLine = useLineEdit(useWriteStored());
-  const remove = (): void => {
-    let removed: RemovedAction | null = null;
-    void editLine(
-      entry,
-      t('actions.deleted', { text: entry.text }),
-      (doc) => {
-        removed = removeAction(doc, entry.item, entry.id);
-        return removed !== null;
-      },
-      (doc) => removed !== null && restoreAction(doc, entry.item, removed),
-    );
+  const [services, { show }] = [useServices(), useToasts()];
+  const isDone = async (write: ActionWrite): Promise<boolean> => {
+    const result = await write.result;
+    if (!result.ok) show({ text: `${meetingTitle(entry.of)}: ${result.error}`, tone: 'warn' });
+    return result.ok;
+  };
+  const remove = async (): Promise<void> => {
+    const [write] = changeActions(services, [{ entry, isDeleted: true }], null);
+    const text = t('actions.deleted', { text: entry.text });
+    if (write && (await isDone(write)))
+      show({ text, subject: entry.key, undo: () => void isDone(write.undo()) });
   };
   return (
     <Button variant="quiet" size="sm" className={styles.more} icon={<Trash2 size={14} />} onPress={remove}>

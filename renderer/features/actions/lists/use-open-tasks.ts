@@ -1,9 +1,8 @@
 import { useCallback, useMemo, useState } from 'react';
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import { type Task, tasksOf } from '../../../../shared/domain/registers/tasks.ts';
-import { type Edit, useEditing } from '../editing/use-editing.ts';
-import { useWriteStored } from '../editing/use-write.ts';
 import { type ActionEntry, entryOf } from '../model/action-entry.ts';
+import { type Edit, useEditing } from '../use-editing.ts';
 
 export interface OpenTasks {
   readonly entries: readonly ActionEntry[];
@@ -33,7 +32,7 @@ export function useOpenTasks(
         .map(entryOf),
     [tasks, isListed, kept],
   );
-  const editing = useEditing(listed, useWriteStored());
+  const editing = useEditing(listed);
   const edit = useCallback<Edit>(
     (changes, words) => {
       keep(changes.map(({ entry }) => entry.key));

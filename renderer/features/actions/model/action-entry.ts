@@ -1,6 +1,7 @@
 // An action item as a row of a register, with the meeting it is of. Pure.
 
 import { dateLocale } from '../../../../shared/domain/calendar/display.ts';
+import type { TaskRow } from '../../../../shared/domain/follow-up/route-change.ts';
 import type { PersonId } from '../../../../shared/domain/ids.ts';
 import { foldName } from '../../../../shared/domain/people/person-search.ts';
 import { numberText } from '../../../../shared/domain/registers/line-numbers.ts';
@@ -15,19 +16,15 @@ import {
   trackedAs,
   withHistory,
 } from '../../../../shared/domain/registers/tasks.ts';
-import type { Reviewed, ReviewedTask } from '../../../../shared/domain/series/review.ts';
+import type { ReviewedTask } from '../../../../shared/domain/series/review.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { shownName } from '../../../../shared/i18n/display-names.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../../shared/text/rich-text.ts';
 
-export interface ActionEntry extends Task {
-  /** Of all rows of all meetings. */
-  readonly key: string;
+export interface ActionEntry extends TaskRow {
   /** Where the task is tracked, if this line is only its history. */
   readonly later?: ActionPlace;
-  /** In a review, whose rows have the values that it left. */
-  readonly reviewed?: Reviewed;
   readonly statusNow?: ActionStatus;
   /** In a past review's minutes: the action item as it is now. A tick goes to this entry; other edits correct those minutes. */
   readonly current?: ActionEntry;

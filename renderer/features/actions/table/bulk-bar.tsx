@@ -1,7 +1,8 @@
 // What can be done with the selected rows, over the foot of the table while there are any.
 
 import { Check, X } from 'lucide-react';
-import type { ActionPatch } from '../../../../shared/doc/commands/actions.ts';
+import { toStatus } from '../../../../shared/domain/follow-up/route-change.ts';
+import type { Details } from '../../../../shared/domain/follow-up/updates.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
 import type { ActionStatus } from '../../../../shared/text/rich-text.ts';
 import { Button, IconButton } from '../../../ui/controls/button.tsx';
@@ -11,7 +12,6 @@ import { saidDue } from '../details/due-cell.tsx';
 import { DueChoice } from '../details/due-choice.tsx';
 import { statusChoices } from '../details/status-cell.tsx';
 import type { ActionEntry } from '../model/action-entry.ts';
-import { toStatus } from '../model/change-action.ts';
 import { useRegister } from '../register-context.ts';
 import styles from './bulk-bar.module.css';
 
@@ -27,7 +27,7 @@ export function BulkBar(props: { readonly entries: readonly ActionEntry[]; reado
     );
     onClear();
   };
-  const set = (patch: ActionPatch, words: string) =>
+  const set = (patch: Partial<Details>, words: string) =>
     edit(
       entries.map((entry) => ({ entry, patch })),
       t('actions.bulk.changed', { change: words, count }),

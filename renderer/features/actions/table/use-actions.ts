@@ -6,12 +6,11 @@ import type { KnownPeople } from '../../../../shared/domain/people/known-people.
 import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
 import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import type { MessageKey } from '../../../../shared/i18n/message.ts';
-import type { EditMeeting } from '../../../session/library/edit-stored.ts';
 import { useListedDays } from '../../../session/library/use-listed-days.ts';
-import { type Edit, useEditing } from '../editing/use-editing.ts';
 import { type ActionEntry, actionEntries } from '../model/action-entry.ts';
 import { type ActionGroup, arrangeActions } from '../model/arrange-actions.ts';
 import { findActions, isShown, type Show } from '../model/find-actions.ts';
+import { type Edit, useEditing } from '../use-editing.ts';
 import { useHeldRow } from './held-row.ts';
 import type { Look } from './use-filters.ts';
 
@@ -35,7 +34,6 @@ export function useActions(options: {
   readonly registers: readonly MeetingRegister[];
   /** Of meetings that are not on this screen. */
   readonly others?: readonly MeetingRegister[];
-  readonly write: EditMeeting;
   readonly look: Look;
   readonly people: KnownPeople;
   readonly me: string | null;
@@ -43,11 +41,8 @@ export function useActions(options: {
   readonly ownName?: string | undefined;
   readonly today: CalendarDate;
 }): ActionsState {
-  const { registers, others, write, look, people, me, ownId, ownName, today } = options;
-  const { entries, edit } = useEditing(
-    useMemo(() => actionEntries(registers, others), [registers, others]),
-    write,
-  );
+  const { registers, others, look, people, me, ownId, ownName, today } = options;
+  const { entries, edit } = useEditing(useMemo(() => actionEntries(registers, others), [registers, others]));
   const [selection, select] = useState<readonly string[]>([]);
   const [chosen, choose] = useState<string | null>(null);
   const { show, text, who, place, due, group, order } = look;

@@ -4,11 +4,9 @@
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { type Edit, useEditing } from '../../../../renderer/features/actions/editing/use-editing.ts';
-import { useWriteOpen, useWriteStored } from '../../../../renderer/features/actions/editing/use-write.ts';
 import { ReviewList } from '../../../../renderer/features/actions/lists/review-tasks.tsx';
 import { type ActionEntry, entryOf } from '../../../../renderer/features/actions/model/action-entry.ts';
-import type { ActionChange } from '../../../../renderer/features/actions/model/change-action.ts';
+import { type Edit, useEditing } from '../../../../renderer/features/actions/use-editing.ts';
 import { readRegisters } from '../../../../renderer/session/library/read-library.ts';
 import { MeetingProvider } from '../../../../renderer/session/meeting/meeting-context.tsx';
 import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
@@ -17,6 +15,7 @@ import { ServicesProvider } from '../../../../renderer/session/services.tsx';
 import { ToastProvider } from '../../../../renderer/ui/overlays/toast.tsx';
 import { editPerson, removePerson } from '../../../../shared/doc/commands/people.ts';
 import { writeRecord } from '../../../../shared/doc/record.ts';
+import type { ActionChange } from '../../../../shared/domain/follow-up/route-change.ts';
 import type { MeetingId } from '../../../../shared/domain/ids.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { seriesOfMeeting } from '../../../../shared/domain/series/series-registers.ts';
@@ -44,20 +43,19 @@ function show({ services }: Device, view: ReactNode, open?: OpenMeeting): void {
 
 interface ListProps {
   readonly entries: readonly ActionEntry[];
-  readonly useWrite: typeof useWriteStored;
   readonly onEdit: (edit: Edit) => void;
 }
 
-function List({ entries, useWrite, onEdit }: ListProps): null {
-  onEdit(useEditing(entries, useWrite()).edit);
+function List({ entries, onEdit }: ListProps): null {
+  onEdit(useEditing(entries).edit);
   return null;
 }
 
 /** Changes the only action item as a list does: on Home, or in the page of `open`. */
 async function change(desk: Device, wanted: Omit<ActionChange, 'entry'>, open?: OpenMeeting): Promise<void> {
-  const [useWrite, entries] = [open ? useWriteOpen : useWriteStored, (await desk.tasks()).map(entryOf)];
+  const entries = (await desk.tasks()).map(entryOf);
   const onEdit = vi.fn<ListProps['onEdit']>();
-  show(desk, <List {...{ entries, useWrite, onEdit }} />, open);
+  show(desk, <List {...{ entries, onEdit }} />, open);
   const words = `Changed ${desk.services.newId()}`;
   const edit = await vi.waitUntil(() => onEdit.mock.lastCall?.[0], SOON);
   edit([{ entry: present(entries[0]), ...wanted }], words);

@@ -1,21 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import * as Y from 'yjs';
-import { routeChange } from '../../../../renderer/features/actions/follow-up/route-change.ts';
 import { type ActionEntry, actionEntries } from '../../../../renderer/features/actions/model/action-entry.ts';
-import {
-  type ActionChange,
-  applyChanges,
-  inverseOf,
-  redoOf,
-  toStatus,
-} from '../../../../renderer/features/actions/model/change-action.ts';
 import { ambiguousName, readTask } from '../../../../renderer/features/actions/model/read-task.ts';
 import { peopleOf, teamRegisters } from '../../../../renderer/features/actions/model/team.ts';
+import { applyChanges, inverseOf, redoOf } from '../../../../renderer/session/actions/change-actions.ts';
 import { appendBlocks } from '../../../../shared/doc/commands/append-action.ts';
 import { removeAction, restoreAction } from '../../../../shared/doc/commands/rewrite-action.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { seedRecord } from '../../../../shared/doc/seed-record.ts';
 import { readRegister } from '../../../../shared/doc/series/read-register.ts';
+import {
+  type ActionChange,
+  routeChange,
+  toStatus,
+} from '../../../../shared/domain/follow-up/route-change.ts';
 import type { MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
 import { TASKS, taskListRecord } from '../../../../shared/domain/series/task-list.ts';
 import type { CalendarDate, Instant } from '../../../../shared/domain/time.ts';

@@ -121,8 +121,8 @@ const CALLERS: Readonly<Record<Exception, readonly string[]>> = {
   publishing: ['approval-panel.tsx', 'fix-numbers.ts', 'use-doubts.ts'],
   lateWords: ['merge-bundle.ts'],
   approval: ['approval-panel.tsx'],
-  rewording: ['use-editing.ts'],
-  correction: ['quick-action-dialog.tsx', 'use-line-edit.ts', 'use-write.ts'],
+  rewording: ['change-actions.ts'],
+  correction: ['edit-stored.ts', 'quick-action-dialog.tsx', 'use-line-edit.ts'],
   ownName: ['keep-listed.ts'],
 };
 
@@ -149,7 +149,7 @@ test('only the listed files pass the gate', () => {
     sources.flatMap(([name, text]) => (patterns.every((each) => each.test(text)) ? name : [])).sort();
   const callers = Object.keys(EXCEPTIONS).map((name) => [
     name,
-    filesWith(/editStored|editDocument|EditMeeting/, new RegExp(`'${name}'`)),
+    filesWith(/editStored|editFrom|editDocument|EditMeeting/, new RegExp(`'${name}'`)),
   ]);
   expect(Object.fromEntries(callers)).toEqual(CALLERS);
   expect(filesWith(/seedStored\(/)).toEqual(UNGATED);

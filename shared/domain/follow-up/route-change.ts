@@ -1,13 +1,48 @@
-// Decides whether a change to an action item edits its line or becomes updates, and where those are stored. Pure.
+// A change to an action item as a value, and its routing: whether it edits the line in the minutes or becomes dated updates, and
+// which document stores those.
 
-import { changesFrom, rankOf, UNREVIEWED, withChange } from '../../../../shared/domain/follow-up/history.ts';
-import { type ActionUpdate, type FieldChange, keyOf } from '../../../../shared/domain/follow-up/updates.ts';
-import type { MeetingId, NewId } from '../../../../shared/domain/ids.ts';
-import type { MeetingRegister } from '../../../../shared/domain/registers/register-lines.ts';
-import { rosterOf, type Task } from '../../../../shared/domain/registers/tasks.ts';
-import { isPast } from '../../../../shared/domain/run/meeting-over.ts';
-import type { CalendarDate, Instant } from '../../../../shared/domain/time.ts';
-import type { ActionChange } from '../model/change-action.ts';
+import type { ActionStatus, RichInline } from '../../text/rich-text.ts';
+import type { MeetingId, NewId } from '../ids.ts';
+import type { MeetingRegister, PersonLine, ProgressLine } from '../registers/register-lines.ts';
+import { rosterOf, type Task, withHistory } from '../registers/tasks.ts';
+import { isPast } from '../run/meeting-over.ts';
+import type { Reviewed } from '../series/review.ts';
+import type { CalendarDate, Instant } from '../time.ts';
+import { changesFrom, rankOf, UNREVIEWED, withChange } from './history.ts';
+import { type ActionUpdate, type Details, type FieldChange, keyOf, type UpdateWrite } from './updates.ts';
+
+/** An action item as a list shows it. */
+export interface TaskRow extends Task {
+  /** Unique among the rows of all meetings. */
+  readonly key: string;
+  /** In a review, whose rows have the values that it left. */
+  readonly reviewed?: Reviewed;
+  /** In a past review's minutes: the action item as it is now. */
+  readonly current?: TaskRow;
+}
+
+export interface ActionChange {
+  /** The row before the change. */
+  readonly entry: TaskRow;
+  readonly patch?: Partial<Details> & { readonly text?: string };
+  /** The patch's text with its formatting. */
+  readonly formatted?: readonly RichInline[];
+  /** For undo and redo: the text that the patch may replace. Other words were written since, and stay. */
+  readonly over?: string;
+  /** Somebody whom the patch names and the task's meeting does not list. */
+  readonly newcomer?: PersonLine;
+  /** A progress note to add. */
+  readonly note?: ProgressLine;
+  /** A progress note to take back. */
+  readonly unnote?: ProgressLine;
+  /** True deletes the line from its task list, and false puts it back. */
+  readonly isDeleted?: boolean;
+  /** The side of a conflict that is chosen. It is written even if it is the one that is shown. */
+  readonly choice?: FieldChange;
+  readonly updates?: UpdateWrite;
+  /** Where `updates` are written in place of the line: in that document, or where the series keeps those from between meetings. */
+  readonly storedIn?: MeetingId | 'series';
+}
 
 export interface Writing {
   readonly by: string;
@@ -88,7 +123,7 @@ export function routeChange(change: ActionChange, writing: Writing): ActionChang
   const { by, today, at, newId, open, reviewing: own } = writing;
   const isProgress = note !== undefined || 'status' in patch || 'deferredTo' in patch;
   const isOwn = entry.of.meeting === open;
-  if (change.updates || !(own || isFollowUp(entry, isProgress, writing))) return change;
+  if (change.updates || change.isDeleted || !(own || isFollowUp(entry, isProgress, writing))) return change;
   const reviewing = own && isReviewWork(own, change, isProgress, writing) ? own : undefined;
   const home = isInSeries(entry) ? 'series' : entry.of.meeting;
 
@@ -140,4 +175,25 @@ export function routeChange(change: ActionChange, writing: Writing): ActionChang
     .filter((field) => choice || changesFrom(found, withChange(found, field)).length > 0)
     .map((field): ActionUpdate => ({ ...toUpdate(field), inReview: true }));
   return { ...change, storedIn: reviewing.meeting, updates: { add, remove, people } };
+}
+
+/** Any status other than deferred also clears what the action item was deferred to. */
+export function toStatus(entry: TaskRow, status: ActionStatus): ActionChange {
+  return { entry, patch: { status, deferredTo: status === 'deferred' ? entry.deferredTo : null } };
+}
+
+/** The values that a row has once the change is written. */
+export function changedLine({ entry, patch, newcomer, note, unnote, updates }: ActionChange): Partial<Task> {
+  const { add = [], remove = [] } = updates ?? {};
+  const placed = new Map(entry.history?.map((each) => [each.update.id, each]));
+  for (const { id } of remove) if (!add.some((update) => update.id === id)) placed.delete(id);
+  for (const update of add)
+    placed.set(update.id, { of: entry.of, rank: UNREVIEWED, ...placed.get(update.id), update });
+  const [agreed, history] = [entry.agreed ?? entry, [...placed.values()]];
+  return {
+    ...(updates && { agreed, history, progress: withHistory(agreed, history).progress }),
+    ...patch,
+    ...(newcomer && { of: { ...entry.of, people: [...entry.of.people, newcomer] } }),
+    ...((note || unnote) && { progress: note ? [...entry.progress, note] : entry.progress }),
+  };
 }
