@@ -61,6 +61,8 @@ fileAssociations:
 
 linux:
   executableName: quorum
+  # Names the AppImage's desktop entry after `desktopName` in package.json, by which portals identify the app.
+  syncDesktopName: true
   category: Office
   synopsis: Plan, run, minute and publish meetings
 

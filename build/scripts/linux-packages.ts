@@ -14,14 +14,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from './project.ts';
 
+const { version, description, desktopName } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+
 /** Path under `share/` -> source. dpkg's triggers refresh the desktop, MIME and icon caches. */
 const SHARED_FILES = {
-  'applications/quorum.desktop': 'build/linux/quorum.desktop',
+  [`applications/${desktopName}`]: `build/linux/${desktopName}`,
   'mime/packages/quorum.xml': 'build/linux/quorum.xml',
   'icons/hicolor/scalable/apps/quorum.svg': 'build/icons/icon.svg',
   'doc/quorum/copyright': 'LICENSE',
 };
-const { version, description } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
 
 /** `app` is the unpacked app; returns the path of the file made in `output`. */
 export function makeDeb(app: string, output: string): string {

@@ -22,7 +22,7 @@ test.runIf(optionalTool(['dpkg-deb'], ['dpkg']))(
     expect([deb, tar].map((listing) => listing.includes('resources/package-type'))).toEqual([true, false]);
     for (const listing of [deb, tar]) {
       expect(listing).toMatch(/^-rwxr-xr-x root\/root .*Quorum\/quorum$/m);
-      for (const file of ['applications/quorum.desktop', 'packages/quorum.xml', 'apps/quorum.svg'])
+      for (const file of ['applications/app.quorum.Quorum.desktop', 'packages/quorum.xml', 'apps/quorum.svg'])
         expect(listing).toContain(file);
     }
   },

@@ -220,7 +220,7 @@ describe('a .quorum file', () => {
 
   test('has one media type: saved, attached, embedded and registered', async () => {
     expect([EXPORT_FORMATS.quorum.mediaType, mediaType('a.quorum')]).toEqual([type, type]);
-    for (const file of ['electron-builder.yml', 'linux/quorum.desktop', 'linux/quorum.xml'])
+    for (const file of ['electron-builder.yml', 'linux/app.quorum.Quorum.desktop', 'linux/quorum.xml'])
       expect(readFileSync(join(import.meta.dirname, '../../../build', file), 'utf8')).toContain(type);
     const { bytes } = await exported('pdf', minuted(para('Notes')), { embed: true });
     expect(Buffer.from(bytes).toString('latin1')).toContain('/application#2Fvnd.quorum+zip');
