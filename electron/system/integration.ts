@@ -1,9 +1,8 @@
 // Keeps the menu, the tray, the global shortcut, updates and the proxy login in step with the page and the user's preferences.
 
 import { statfs } from 'node:fs/promises';
-import { app, globalShortcut, Menu, Notification, safeStorage, session } from 'electron';
+import { app, dialog, globalShortcut, Menu, Notification, safeStorage, session } from 'electron';
 import { ok } from '../../shared/base/result.ts';
-import { t } from '../../shared/i18n/translate.ts';
 import type { MenuCommand } from '../../shared/ipc/menu-command.ts';
 import type {
   PageState,
@@ -25,6 +24,7 @@ import type { OneWindow } from '../windows/one-window.ts';
 import { isOnWayland } from '../windows/wayland.ts';
 import { setShellLanguage } from './language.ts';
 import { createTray } from './tray.ts';
+import { explainTray } from './tray-notice.ts';
 
 const DEFAULTS: ShellPreferences = { tray: true, autoUpdate: true, shortcut: 'off' };
 
@@ -130,11 +130,7 @@ export function integrate(
       const { tray, shortcut } = preferences();
       if (!tray || !page || !(page.hasShared || page.running || shortcut !== 'off')) return false;
       if (!settings.current.trayExplained) {
-        new Notification({
-          title: t('desktop.tray.notice'),
-          body: t('desktop.tray.noticeText'),
-          icon,
-        }).show();
+        explainTray(Notification, dialog, icon);
         void settings.change({ trayExplained: true });
       }
       return true;

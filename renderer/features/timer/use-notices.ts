@@ -54,9 +54,11 @@ export function useNotices(wishes: NoticeWishes): void {
       if (latest.current.sound) playTone().catch(console.warn);
       const title = publicTitle(meeting.getState(), item.id);
       const [name, route] = [`quorum:phase:${open.id}`, `/m/${open.id}/run/${item.id}`];
-      if (latest.current.system) showNotice(mapPublic(title, (title) => ({ title, text, name, route })));
+      const notice = mapPublic(title, (title) => ({ title, text, name, route }));
+      if (latest.current.system)
+        showNotice(notice, () => toasts.show({ text: `${notice.title} · ${text}`, subject: name }));
     });
-  }, [open]);
+  }, [open, toasts]);
 
   useEffect(() => {
     const { meeting, sync } = open;

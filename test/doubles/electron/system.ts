@@ -83,6 +83,6 @@ export class Tray
   destroy(): void {}
 }
 
-export class Notification implements Pick<Electron.Notification, 'show'> {
+export class Notification extends EventEmitter implements Pick<Electron.Notification, 'show'> {
   show(): void {}
 }

@@ -8,15 +8,16 @@ const OPTIONS = { body: 'Time is up', tag: 'quorum:phase:m', renotify: true };
 
 afterEach(() => {
   vi.unstubAllGlobals();
+  vi.useRealTimers();
 });
 
-function browser(construct: (title: string, options: unknown) => void) {
+function browser(construct: (this: EventTarget, title: string, options: unknown) => void) {
   const showNotification = vi.fn();
   class Notification extends EventTarget {
     static permission = 'granted';
     constructor(title: string, options: unknown) {
       super();
-      construct(title, options);
+      construct.call(this, title, options);
     }
   }
   vi.stubGlobal('Notification', Notification);
@@ -31,6 +32,22 @@ test('a notice that replaces an earlier one is announced again', () => {
   browser(construct);
   showNotice(NOTICE);
   expect(construct).toHaveBeenCalledWith('Budget', OPTIONS);
+});
+
+test.each([
+  ['the desktop app', 'never shows', 1],
+  ['the desktop app', 'shows', 0],
+  ['a browser', 'never shows', 0],
+])('in %s, a notice that the system %s appears %i times in the window', (host, system, times) => {
+  vi.useFakeTimers();
+  browser(function () {
+    if (system === 'shows') setTimeout(() => this.dispatchEvent(new Event('show')), 100);
+  });
+  vi.stubGlobal('window', host === 'a browser' ? {} : { desktop: {} });
+  const showInWindow = vi.fn();
+  showNotice(NOTICE, showInWindow);
+  vi.runAllTimers();
+  expect(showInWindow).toHaveBeenCalledTimes(times);
 });
 
 test('where the constructor throws, as on Android, the service worker shows it', async () => {
