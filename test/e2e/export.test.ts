@@ -166,6 +166,25 @@ test('closing Send keeps a confidential mail and its edits, until a copy has bee
   await expect.poll(isOn).toBe(false);
 });
 
+test('on Windows, an email without the PDF to several people is a file that addresses each of them', async () => {
+  await page.evaluate(() =>
+    Object.defineProperty(navigator, 'userAgent', { value: 'Windows NT 10.0', configurable: true }),
+  );
+  await press('Send…');
+  await page.getByRole('textbox', { name: 'To', exact: true }).fill('ana@example.org, bo@example.org');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    sendOtherWay(page, 'Email without PDF'),
+  ]);
+  const mail = readFileSync(await download.path(), 'utf8');
+  expect(download.suggestedFilename()).toMatch(/\.eml$/);
+  expect(mail).toContain('To: ana@example.org,\r\n bo@example.org\r\n');
+  expect(mail).not.toContain('application/pdf');
+  await page.getByText('Email saved, but not sent yet.').waitFor();
+  await page.keyboard.press('Escape');
+  await page.evaluate(() => Reflect.deleteProperty(navigator, 'userAgent'));
+});
+
 test('tables are named with the date, and confidential files alone make no archive', async () => {
   const { meta, days } = sample('secret.quorum').record;
   const saved = async (act: () => Promise<void>, content: string) => {

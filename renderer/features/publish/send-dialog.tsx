@@ -5,17 +5,24 @@ import { useMemo, useRef, useState } from 'react';
 import { currentRegion } from '../../../shared/domain/calendar/region.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import type { MessageKey } from '../../../shared/i18n/message.ts';
-import { formatList, t } from '../../../shared/i18n/translate.ts';
+import { errorText, formatList, t } from '../../../shared/i18n/translate.ts';
 import { exportName } from '../../../shared/publish/export-copy.ts';
+import { EXPORT_FORMATS } from '../../../shared/publish/export-formats.ts';
 import { stillUnreachable, withAddresses } from '../../../shared/publish/mail/addresses.ts';
 import { fitsMailto, MAX_SUBJECT } from '../../../shared/publish/mail/draft.ts';
 import { summarize } from '../../../shared/publish/mail/summary.ts';
-import { mailtoLink, recipientsOf, unreachableOf } from '../../../shared/publish/mail/write-mail.ts';
+import {
+  mailtoLink,
+  recipientsOf,
+  unreachableOf,
+  writeEml,
+} from '../../../shared/publish/mail/write-mail.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';
 import { redact } from '../../../shared/publish/redact.ts';
 import { copyRichText, copyText } from '../../platform/copy-text.ts';
 import type { Host } from '../../platform/host.ts';
 import { ownPage } from '../../platform/invite-address.ts';
+import { mailtoReaches } from '../../platform/mailto.ts';
 import { pasteRecipients } from '../../platform/paste-recipients.ts';
 import { linkBack } from '../../session/access/link-back.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
@@ -54,7 +61,8 @@ export function SendDialog(props: {
   const { record, series } = outgoing;
   const { host } = useServices();
   const saving = useSave(series);
-  const fixNumbers = useFixNumbers(useToasts().show);
+  const { show } = useToasts();
+  const fixNumbers = useFixNumbers(show);
   const keepRecipients = useKeepRecipients(series, options);
   const [status, setStatus] = useState<MessageKey>(
     host.openMail ? 'publish.send.hintDesktop' : 'publish.send.hint',
@@ -105,6 +113,15 @@ export function SendDialog(props: {
       done(isShortened ? 'publish.send.shortened' : 'publish.send.opened');
     }
   };
+  const draftWithoutPdf = async (): Promise<void> => {
+    const bytes = new TextEncoder().encode(writeEml(copy));
+    const file = { name: exportName('eml', record, options), type: EXPORT_FORMATS.eml.mediaType, bytes };
+    fixNumbers(outgoing.numbered);
+    if (host.openMail) {
+      await host.openMail(file);
+      done('publish.send.opened');
+    } else if ((await host.saveFile(file)) === 'saved') done('publish.send.draftSaved');
+  };
   const makeDraft = async (open?: Host['openMail']): Promise<void> => {
     if (await saving.save('eml', copy.options, open))
       done(open ? 'publish.send.draftOpened' : 'publish.send.draftSaved');
@@ -115,7 +132,10 @@ export function SendDialog(props: {
   const ways = {
     saveDraft: () => makeDraft(),
     openDraft: () => makeDraft(host.openMail),
-    withoutPdf: openMailApp,
+    withoutPdf: () =>
+      mailtoReaches(recipientsOf(copy))
+        ? openMailApp()
+        : draftWithoutPdf().catch((error: unknown) => show({ text: errorText(error), tone: 'warn' })),
     copy: copyFormatted,
     copyMarkdown: () => copyText(summarize(copy).markdown).then(report),
     pdf: savePdf,

@@ -24,6 +24,6 @@ function draftOf(copy: Copy): Draft {
   return { ...summarize(copy), to: recipientsOf(copy), language: copy.language, link: copy.options.mailLink };
 }
 
-export const writeEml = (copy: Copy, pdf: Attachment): string => emlOf(draftOf(copy), copy.options.now, pdf);
+export const writeEml = (copy: Copy, pdf?: Attachment): string => emlOf(draftOf(copy), copy.options.now, pdf);
 
 export const mailtoLink = (copy: Copy): Mailto => mailtoOf(draftOf(copy));

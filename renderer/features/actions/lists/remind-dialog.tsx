@@ -14,6 +14,7 @@ import { editsAfterChoice, type Reminder, writeReminder } from '../../../../shar
 import type { MailEdits } from '../../../../shared/publish/publish-options.ts';
 import { copyRichText } from '../../../platform/copy-text.ts';
 import { ownPage } from '../../../platform/invite-address.ts';
+import { mailtoReaches } from '../../../platform/mailto.ts';
 import { pasteRecipients } from '../../../platform/paste-recipients.ts';
 import { linkBack } from '../../../session/access/link-back.ts';
 import { useSharingStates } from '../../../session/library/rooms/use-sharing-states.ts';
@@ -82,11 +83,11 @@ export function RemindDialog(props: {
     if (invalid.length > 0) return toField.current?.focus();
     const draft = { ...body, to: valid, subject, language, link };
     const { href, isShortened } = mailtoOf(draft);
-    if (!isShortened && fitsMailto(href)) {
+    if (!isShortened && fitsMailto(href) && mailtoReaches(valid)) {
       host.openExternal(href);
       return setStatus(t('actions.remind.opened'));
     }
-    // A `mailto:` link would cut off somebody's action items, so the reminder becomes an .eml file.
+    // A `mailto:` link would cut off somebody's action items or miss recipients, so the reminder becomes an .eml file.
     const bytes = new TextEncoder().encode(emlOf(draft, now()));
     const file = { name: `${t('actions.remind.file')}.eml`, type: 'message/rfc822', bytes };
     if (host.openMail) {
