@@ -3,7 +3,7 @@
 import pg from 'pg';
 import { checkMeta, type Database, type SqlValue, schemaSql, type Work } from './database.ts';
 import { openPostgresBus } from './postgres-bus.ts';
-import { explainCertificate, refuseClearPassword } from './postgres-tls.ts';
+import { connectionOf, explainCertificate, refuseClearPassword } from './postgres-tls.ts';
 
 const DISK_FULL = '53100';
 const POOL_SIZE = 10;
@@ -20,7 +20,7 @@ export async function openPostgresStore(url: string): Promise<Database> {
   types.setTypeParser(pg.types.builtins.INT8, Number);
   types.setTypeParser(pg.types.builtins.NUMERIC, Number);
   const config: pg.ClientConfig = {
-    connectionString: url,
+    ...connectionOf(url),
     application_name: 'quorum-relay',
     types,
     keepAlive: true,

@@ -1,4 +1,5 @@
 // Which PostgreSQL addresses the relay accepts. No test here opens a connection.
+import tls from 'node:tls';
 import pg from 'pg';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { openPostgresStore } from '../../../electron/relay/store/postgres.ts';
@@ -55,3 +56,23 @@ test.each<Case>([
 ])('%s with %j is accepted', async (...given) => {
   expect(await open(...given)).toBe('accepted');
 });
+
+test.each(['sslrootcert=system', 'sslmode=verify-full&sslrootcert=system', 'sslrootcert=system&ssl=0'])(
+  '%s connects with TLS, and checks the certificate against the system’s authorities',
+  async (query) => {
+    vi.spyOn(tls, 'getCACertificates').mockImplementation((store) => [`${store} authority`]);
+    expect(await open(`postgres://u:p@db.invalid/q?port=5433&${query}`, {})).toBe('accepted');
+    const [client] = vi.mocked(pg.Client.prototype.connect).mock.contexts as pg.Client[];
+    expect(client).toMatchObject({ host: 'db.invalid', port: 5433, database: 'q' });
+    expect(client?.ssl).toEqual({ ca: ['system authority', 'default authority'] });
+  },
+);
+
+test.each(['disable', 'require', 'verify-ca', 'no-verify'])(
+  'sslrootcert=system with sslmode=%s is refused before connecting, as psql refuses it',
+  async (mode) => {
+    const address = `postgres://u:p@db.invalid/q?sslmode=${mode}&sslrootcert=system`;
+    expect(await open(address, {})).toBe('sslrootcert=system needs sslmode=verify-full.');
+    expect(pg.Client.prototype.connect).not.toHaveBeenCalled();
+  },
+);

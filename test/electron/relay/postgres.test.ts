@@ -78,6 +78,7 @@ test.skipIf(programs === null)(
     const url = (await postgres.createDatabase()).replace('quorum@', 'quorum:hunter2@');
     const authority = `sslrootcert=${await postgres.requireTls('hunter2')}`;
     await expect(openPostgresStore(url)).rejects.toThrow('no encryption');
+    await expect(openPostgresStore(`${url}?sslrootcert=system`)).rejects.toThrow('unknown authority');
     for (const mode of ['require', 'verify-full']) {
       await expect(openPostgresStore(`${url}?sslmode=${mode}`)).rejects.toThrow('sslrootcert=FILE');
       const store = await openPostgresStore(`${url}?sslmode=${mode}&${authority}`);
