@@ -77,7 +77,10 @@ export const PACKET = union({
   message: { kind, body: rest },
   firstChunk: { kind, id: uint32, total: uint32, body: rest },
   nextChunk: { id: uint32, body: rest },
-  /** Never sent. It is ignored, so that a link to 0.9.0 stays open. */
+  /**
+   * Never sent. Apps up to 0.9.0 answer each chunk with one, and an unknown packet ends a link. Where the relay keeps no log, only
+   * that link brings such an app the newer document that makes it read-only.
+   */
   receipt: {},
 });
 export type Packet = Decoded<typeof PACKET>;
