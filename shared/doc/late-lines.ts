@@ -60,7 +60,7 @@ export function knownTurns(doc: Y.Doc, isUnread: (item: ItemId) => boolean = () 
 }
 
 /** Somebody's edits in one line, with none elsewhere in between. */
-export interface Stint {
+export interface TypingRun {
   /** The writer's clock at its start. */
   readonly since: number;
   /** Whoever goes on writing in a line has not followed a move that arrived meanwhile. */
@@ -76,11 +76,11 @@ function sentencesOf(doc: Y.Doc, strand: string, client: number): readonly (read
   return Array.isArray(stored) ? stored.filter(Array.isArray) : [];
 }
 
-/** Records the sentences of a line that were written wholly in this stint, unless they have a record. A correction begins none. */
+/** Records the sentences of a line that were written wholly in this typing run, unless they have a record. A correction begins none. */
 export function noteSentencesBegun(
   doc: Y.Doc,
   { spans }: Line,
-  { since, known, times }: Stint,
+  { since, known, times }: TypingRun,
   now: Instant,
 ): void {
   const isNew = ({ client, clock }: Char): boolean => client === doc.clientID && clock >= since;

@@ -12,7 +12,7 @@ import { listMeetings } from '../library/read-library.ts';
 import type { Candidate, ClosedSessions, ClosingChoices, ClosingPreview, Outcome } from './closed-types.ts';
 import type * as Commands from './commands.ts';
 import { type ClosedServices, inTurn, storedHolder } from './holder.ts';
-import type { Survey } from './survey.ts';
+import type { ObservedState } from './observed-state.ts';
 
 type Answering = Pick<ClosedSessions<unknown>, 'candidates' | 'preview' | 'close' | 'leaveOpen'>;
 
@@ -40,11 +40,11 @@ export interface Question {
 function inStored<T>(
   services: ClosedServices,
   id: MeetingId,
-  work: (code: typeof Commands, state: Survey) => Promise<T>,
+  work: (code: typeof Commands, state: ObservedState) => Promise<T>,
 ): Promise<T> {
   return inTurn(services.library, async () => {
     const code = await import('./commands.ts');
-    return work(code, await code.survey(services, storedHolder(services, id)));
+    return work(code, await code.observe(services, storedHolder(services, id)));
   });
 }
 
@@ -139,6 +139,6 @@ export async function answer(
   }
   // Their words have to move before the link is handed out, so this cannot be left to the background.
   for (const id of ticked ? question.followers : [])
-    await inStored(services, id, (code, { holder }) => code.visit(services, holder));
+    await inStored(services, id, (code, { holder }) => code.reconcile(services, holder));
   return ok(undefined);
 }

@@ -15,11 +15,11 @@ import { mergeStandIns } from '../access/stand-ins/stand-in-list.ts';
 import { rotationsOf } from '../access/stored-rotations.ts';
 import { type RoomMemory, sameInvite } from '../library/rooms/room-memory.ts';
 import { readMemory, updateMemory } from '../library/rooms/shared-meetings.ts';
-import { addEntry, isReader, type Survey, signerFor } from './survey.ts';
+import { addEntry, isReader, type ObservedState, signerFor } from './observed-state.ts';
 
 /** The readers whom the open meeting has lost since they were ticked: its keys have changed, and it does not list them. */
 function goneFrom(
-  { memory: { room, confirmedAt }, under, circle }: Survey,
+  { memory: { room, confirmedAt }, under, circle }: ObservedState,
   { readers, entries }: Session,
 ): readonly Seat[] {
   const knowsMembers = room?.members && (room.logRelay || room.leftRooms || confirmedAt !== null);
@@ -34,7 +34,7 @@ function goneFrom(
 
 /** The new keys of the `gone` readers who have only lost a device. An owner names a new key by handing the room over to it. */
 async function successorsOf(
-  { services, memory: { room }, circle }: Survey,
+  { services, memory: { room }, circle }: ObservedState,
   gone: readonly Seat[],
 ): Promise<readonly Seat[]> {
   const named = await services.library.settings.get('secret:successors');
@@ -57,7 +57,11 @@ async function successorsOf(
 }
 
 /** Adds an entry if a reader has gone or lacks the keys, or if no room is safe. Resolves with whether it did. */
-export async function mendSeats(state: Survey, session: Session, seats: readonly Seat[]): Promise<boolean> {
+export async function mendSeats(
+  state: ObservedState,
+  session: Session,
+  seats: readonly Seat[],
+): Promise<boolean> {
   const signer = signerFor(state, session);
   const [self] = state.circle.members;
   if (!signer || !self) return false;
@@ -77,7 +81,7 @@ export async function mendSeats(state: Survey, session: Session, seats: readonly
 }
 
 /** The closed meeting syncs where, and for as long as, the open one does. */
-export async function followRoom(state: Survey, session: Session): Promise<void> {
+export async function followRoom(state: ObservedState, session: Session): Promise<void> {
   const { library, now } = state.services;
   const { room: open } = state.memory;
   const opened = openRoom(session.entries, session.room, state.keys);

@@ -1,4 +1,4 @@
-// The user's commands on closed sessions. Each validates, adds signed entries, and leaves the rest to visit.ts.
+// The user's commands on closed sessions. Each validates, adds signed entries, and leaves the rest to reconcile.ts.
 
 import { fail, ok } from '../../../shared/base/result.ts';
 import { setReaders } from '../../../shared/doc/closed/closed-items.ts';
@@ -32,19 +32,19 @@ import type { Candidate, ClosedRefusal, ClosingChoices, ClosingPreview, Outcome 
 import { type ClosedServices, type Holder, storedHolder } from './holder.ts';
 import { addLateWords, findLateWords } from './late-words.ts';
 import { copyFiles } from './move.ts';
+import { addEntry, isReader, type ObservedState, observe, signerFor } from './observed-state.ts';
 import { putBack } from './put-back.ts';
-import { addEntry, isReader, type Survey, signerFor, survey } from './survey.ts';
+import { reconcile, seriesHolder } from './reconcile.ts';
 import { ownLines } from './taken-lines.ts';
-import { seriesHolder, visit } from './visit.ts';
 
-export { addLateWords, findLateWords, putBack, survey, visit };
+export { addLateWords, findLateWords, observe, putBack, reconcile };
 
 export async function candidates({
   services,
   holder,
   meeting,
   circle,
-}: Survey): Promise<readonly Candidate[]> {
+}: ObservedState): Promise<readonly Candidate[]> {
   const series = seriesOfMeeting(await readRegisters(services.library), holder.id, meeting.meta.seriesId);
   const { voting } = meeting.meta;
   const voters = meeting.people.flatMap((person) => (voting && mayVote(person, voting) ? person.id : []));
@@ -55,13 +55,13 @@ export async function candidates({
 }
 
 /** The series document, if the item is a standing one and the user may change it there. */
-async function standingIn({ services, holder }: Survey, item: ItemId): Promise<Survey | null> {
+async function standingIn({ services, holder }: ObservedState, item: ItemId): Promise<ObservedState | null> {
   const series = await seriesHolder(services, holder);
-  const state = series && (await survey(services, series));
+  const state = series && (await observe(services, series));
   return state?.mayEdit && findItem(state.meeting.days, item) ? state : null;
 }
 
-function refusalFor({ mayEdit, meeting, closings }: Survey, id: ItemId): ClosedRefusal | null {
+function refusalFor({ mayEdit, meeting, closings }: ObservedState, id: ItemId): ClosedRefusal | null {
   const item = findItem(meeting.days, id)?.item;
   if (!mayEdit) return 'read-only';
   if (!item) return 'gone';
@@ -73,7 +73,7 @@ function refusalFor({ mayEdit, meeting, closings }: Survey, id: ItemId): ClosedR
   return isTaken ? 'closed-already' : null;
 }
 
-export async function preview(state: Survey, id: ItemId): Promise<ClosingPreview> {
+export async function preview(state: ObservedState, id: ItemId): Promise<ClosingPreview> {
   const { services, holder, meeting } = state;
   const { meta, days, publications } = meeting;
   const covered = [id, ...(findItem(days, id)?.item.slots ?? []).map((slot) => slot.id)];
@@ -110,7 +110,7 @@ export async function preview(state: Survey, id: ItemId): Promise<ClosingPreview
 }
 
 async function seatsFor(
-  state: Survey,
+  state: ObservedState,
   ids: readonly string[],
 ): Promise<readonly (Omit<Seat, 'changes'> & Candidate)[]> {
   const userOf = (key: string): string =>
@@ -120,13 +120,13 @@ async function seatsFor(
   );
 }
 
-async function finish({ services, holder }: Survey): Outcome {
-  await visit(services, holder);
+async function finish({ services, holder }: ObservedState): Outcome {
+  await reconcile(services, holder);
   return ok(undefined);
 }
 
 export async function close(
-  state: Survey,
+  state: ObservedState,
   item: ItemId,
   ticked: readonly string[],
   { erasesVersions = false, left = [] }: ClosingChoices = {},
@@ -143,7 +143,7 @@ export async function close(
   return finish(state);
 }
 
-export async function leaveOpen(state: Survey, item: ItemId): Outcome {
+export async function leaveOpen(state: ObservedState, item: ItemId): Outcome {
   const refusal = refusalFor(state, item);
   if (refusal) return fail(refusal);
   await state.holder.edit((doc) => setReaders(doc, item, 'everybody'));
@@ -158,14 +158,14 @@ export async function leaveOpen(state: Survey, item: ItemId): Outcome {
 }
 
 export async function start(services: ClosedServices, holder: Holder, item: ItemId): Outcome {
-  const state = await visit(services, holder, { started: item });
+  const state = await reconcile(services, holder, { started: item });
   const isStarted = state.sessions.some((each) => each.item === item && signerFor(state, each));
   return isStarted ? ok(undefined) : fail(state.mayEdit ? 'not-reader' : 'read-only');
 }
 
 /** Adds or removes people in a session and, with `inSeries`, in the standing agenda's sessions of its item. */
 export async function changeReaders(
-  state: Survey,
+  state: ObservedState,
   id: MeetingId,
   ids: readonly string[],
   {
@@ -182,7 +182,7 @@ export async function changeReaders(
     return fail('not-reader');
   const people = await seatsFor(state, ids);
   if (isIn && people.length < new Set(ids).size) return fail('gone');
-  const change = async (where: Survey, each: Session): Promise<void> => {
+  const change = async (where: ObservedState, each: Session): Promise<void> => {
     const signer = signerFor(where, each);
     // Somebody who has joined is awaited no longer.
     const isOut = ({ id: seat }: Seat): boolean =>
@@ -205,7 +205,7 @@ export async function changeReaders(
 }
 
 export async function reopen(services: ClosedServices, holder: Holder, item: ItemId): Outcome {
-  const state = await visit(services, holder, { started: item });
+  const state = await reconcile(services, holder, { started: item });
   const covered = state.closings.find((each) => each.item === item)?.covered ?? [];
   const sessions = state.sessions.filter((each) => each.item === item && !each.isReopened);
   if (!state.mayEdit) return fail('read-only');
@@ -226,7 +226,7 @@ export async function reopen(services: ClosedServices, holder: Holder, item: Ite
 }
 
 /** By item: what the user wrote in sessions that they no longer read. */
-async function formerLines(state: Survey): Promise<ReadonlyMap<ItemId, readonly string[]>> {
+async function formerLines(state: ObservedState): Promise<ReadonlyMap<ItemId, readonly string[]>> {
   const { services, closings, circle } = state;
   const found = new Map<ItemId, readonly string[]>();
   for (const { item, covered, sessions } of closings)
@@ -242,7 +242,7 @@ async function formerLines(state: Survey): Promise<ReadonlyMap<ItemId, readonly 
 }
 
 /** What the screens need beside the sessions: the user's keys, the closed items, those with words in the open meeting, and those for which the user has written lines under another item. */
-export async function describe(state: Survey): Promise<
+export async function describe(state: ObservedState): Promise<
   Readonly<Record<'own' | 'items' | 'withWords' | 'withOwnLines', readonly string[]>> & {
     readonly candidates: readonly Candidate[];
     readonly formerLines: ReadonlyMap<ItemId, readonly string[]>;

@@ -13,8 +13,8 @@ import { listMeetings } from '../library/read-library.ts';
 import { keepEarlier, laterMeetings, type Place, type Revert } from '../series/change-following.ts';
 import type { ClosedEdit } from '../series/route-change.ts';
 import { type ClosedServices, inTurn, storedHolder } from './holder.ts';
-import { signerFor } from './survey.ts';
-import { visit } from './visit.ts';
+import { signerFor } from './observed-state.ts';
+import { reconcile } from './reconcile.ts';
 
 /** Returns the edit that takes it back. */
 function write(doc: Y.Doc, { item, title, presenters }: ClosedEdit): ClosedEdit {
@@ -63,10 +63,10 @@ export function changeFollowingSessions(
         firstDay < date &&
         id !== place.id
       )
-        await visit(services, storedHolder(services, id));
+        await reconcile(services, storedHolder(services, id));
     const changes: [MeetingId, ClosedEdit][] = [];
     for (const id of [series.id, ...laterMeetings(place, date)]) {
-      const state = await visit(services, storedHolder(services, id));
+      const state = await reconcile(services, storedHolder(services, id));
       for (const edit of edits)
         for (const session of state.closings.find(({ covered }) => covered.includes(edit.item))?.sessions ??
           [])

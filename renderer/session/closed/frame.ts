@@ -4,11 +4,11 @@ import type { ItemId } from '../../../shared/domain/ids.ts';
 import { listMeetings } from '../library/read-library.ts';
 import { untilRestored } from '../library/restoring.ts';
 import { seedStored } from '../library/seed-stored.ts';
-import type { Survey } from './survey.ts';
+import type { ObservedState } from './observed-state.ts';
 
 /** Makes sure that a closed meeting is on this device, with its open one's title, date and people. A reader never waits for it. */
 export async function keepFrame(
-  state: Survey,
+  state: ObservedState,
   founding: Founding,
   covered: readonly ItemId[],
 ): Promise<void> {

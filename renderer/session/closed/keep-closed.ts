@@ -1,4 +1,4 @@
-// Visits the meetings that have closed items and are not open in this window, whenever they or their rooms have changed.
+// Reconciles the meetings that have closed items and are not open in this window, whenever they or their rooms have changed.
 
 import { createDisposer, type Dispose } from '../../../shared/base/disposer.ts';
 import { digestOf } from '../../../shared/doc/closed/closed-items.ts';
@@ -14,7 +14,7 @@ import type { MeetingSummary } from '../../storage/lists/meeting-summary.ts';
 import type { RoomMemory } from '../library/rooms/room-memory.ts';
 import { type ClosedServices, inTurn, storedHolder } from './holder.ts';
 
-/** What a visit depends on in a meeting's sharing state. */
+/** What a reconciliation depends on in a meeting's sharing state. */
 export function roomStamp({ room, wantedFiles, confirmedAt }: RoomMemory): string {
   const { invite, members, standIns, offline, ended, logRelay } = room ?? {};
   const keys = [invite?.secret, invite?.series?.secret].map((key) => key?.join());
@@ -44,7 +44,7 @@ export function keepClosedSessions(services: ClosedServices): Dispose {
   let rooms: ReadonlyMap<string, RoomMemory> = new Map();
   let entries: ReadonlyMap<string, readonly Signed[]> = new Map();
   const parsed = new WeakMap<readonly Signed[], readonly Session[]>();
-  /** A visit that failed is repeated at the next change or start. */
+  /** A reconciliation that failed is repeated at the next change or start. */
   const tried = new Map<string, string>();
   let [isOn, isWorking] = [true, false];
 
@@ -54,7 +54,7 @@ export function keepClosedSessions(services: ClosedServices): Dispose {
     return (accepted && parsed.get(accepted)) ?? [];
   }
 
-  /** `null` for a meeting that needs no visit. */
+  /** `null` for a meeting that needs no reconciliation. */
   function stampOf(summary: MeetingSummary): string | null {
     const { id, seriesId = id, mergedFrom: series = seriesId, firstDay, kind, deletedAt, waiting } = summary;
     const mayInherit = !kind && sessionsOf(series).some(({ since }) => (firstDay ?? '') >= since);
@@ -81,7 +81,7 @@ export function keepClosedSessions(services: ClosedServices): Dispose {
       await inTurn(library, async () => {
         const key = `closed.visited.${due.id}` as const;
         if (!isOn || (await library.settings.get(key)) === stamp) return;
-        await (await import('./commands.ts')).visit(services, storedHolder(services, due.id));
+        await (await import('./commands.ts')).reconcile(services, storedHolder(services, due.id));
         await library.settings.put(key, stamp);
       }).catch((error: unknown) => isOn && console.warn('A closed session could not be updated', error));
     }

@@ -12,9 +12,9 @@ import { listMeetings } from '../library/read-library.ts';
 import type { LateWords, Outcome } from './closed-types.ts';
 import { storedHolder } from './holder.ts';
 import { copyFiles, moveOut } from './move.ts';
-import { isReader, type Survey, signerFor } from './survey.ts';
+import { isReader, type ObservedState, signerFor } from './observed-state.ts';
 
-export async function findLateWords(state: Survey): Promise<readonly LateWords[]> {
+export async function findLateWords(state: ObservedState): Promise<readonly LateWords[]> {
   const { services, meeting } = state;
   const reopened = state.sessions.filter((each) => each.isReopened && isReader(state, each));
   const here = reopened.length > 0 ? await listMeetings(services.library) : [];
@@ -33,7 +33,7 @@ export async function findLateWords(state: Survey): Promise<readonly LateWords[]
 }
 
 /** Nothing moves if more has arrived than the user was `shown`. If the item has been closed again, they go to that session. */
-export async function addLateWords(state: Survey, shown: LateWords): Outcome {
+export async function addLateWords(state: ObservedState, shown: LateWords): Outcome {
   const { services, holder, closings } = state;
   const late = (await findLateWords(state)).find(({ session }) => session === shown.session);
   if (!late || digestOf(late) !== digestOf(shown)) return ok(undefined);

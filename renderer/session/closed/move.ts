@@ -42,7 +42,7 @@ import { sealRecord } from '../../../shared/publish/published.ts';
 import { updateMemory } from '../library/rooms/shared-meetings.ts';
 import { type ClosedServices, type Holder, storedHolder } from './holder.ts';
 
-/** How often a move begins again because somebody typed while the disk was awaited. The next visit goes on. */
+/** How often a move begins again because somebody typed while the disk was awaited. The next reconciliation goes on. */
 const ATTEMPTS = 4;
 
 /** The hashes of the files that this device lacks. With `to`, it copies the others there. */
@@ -75,7 +75,7 @@ export function eraseMoved({ newId, now }: ClosedServices, doc: Y.Doc, covered: 
 }
 
 interface Moving {
-  /** Ends the move. The words may be those that a reopening has just returned, and the next visit decides. */
+  /** Ends the move. The words may be those that a reopening has just returned, and the next reconciliation decides. */
   isCalledOff?(doc: Y.Doc): boolean;
   /** Runs in the same task as the blanking. */
   onBlanked?(doc: Y.Doc): void;

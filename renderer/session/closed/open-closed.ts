@@ -1,4 +1,4 @@
-// The closed sessions of an open meeting: keeps those that the user reads open beside it, and visits when something changes.
+// The closed sessions of an open meeting: keeps those that the user reads open beside it, and reconciles when something changes.
 // The code that signs and moves is fetched only for a meeting that has a closed item.
 
 import type * as Y from 'yjs';
@@ -38,7 +38,7 @@ import type * as Commands from './commands.ts';
 import { type ClosedServices, type Holder, inTurn } from './holder.ts';
 import { WAIT_MS, watchInterruptions } from './interrupted.ts';
 import { roomStamp, twinStamp } from './keep-closed.ts';
-import type { Survey } from './survey.ts';
+import type { ObservedState } from './observed-state.ts';
 
 type Known = Record<'own' | 'series', readonly Session[]>;
 
@@ -78,7 +78,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
   const opened = new Map<MeetingId, S>();
   let known = initial;
   let closings: readonly Closing[] = [];
-  /** What the last visit found. */
+  /** What the last reconciliation found. */
   let seen: Awaited<ReturnType<typeof Commands.describe>> | null = null;
   let late: readonly LateWords[] = [];
   /** The items whose notice the user has dismissed before their lines have moved. */
@@ -86,7 +86,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
   const interruptions = watchInterruptions(doc, services.now);
   const publishLater = throttle(publish, WAIT_MS);
   let isOn = true;
-  /** The `isQuick` values of the queued visits, so that each kind is queued only once. */
+  /** The `isQuick` values of the queued reconciliations, so that each kind is queued only once. */
   const queued = new Set<boolean>();
   const store = createStore<ClosedState<S>>(() => ({ items: new Map(), unanswered: [], late }));
 
@@ -181,7 +181,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
   }
 
   async function show(code: typeof Commands): Promise<void> {
-    const state = await code.survey(services, holder);
+    const state = await code.observe(services, holder);
     [seen, known] = [await code.describe(state), await readKnown(services, id, state.meeting.meta.seriesId)];
     const wanted = closingsOf(doc, id, meeting.getState(), known).flatMap(sessionsOf).filter(isMine);
     for (const { session } of wanted) {
@@ -195,13 +195,13 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
       if (!wanted.some((each) => each.session === session) && opened.delete(session)) await unused.dispose();
   }
 
-  /** What only reads takes no turn: a dialog would wait for the visits to every meeting that is syncing. */
-  async function run<T>(work: (code: typeof Commands, state: Survey) => Promise<T>): Promise<T> {
+  /** What only reads takes no turn: a dialog would wait for the reconciliation of every meeting that is syncing. */
+  async function run<T>(work: (code: typeof Commands, state: ObservedState) => Promise<T>): Promise<T> {
     const code = await import('./commands.ts');
-    return work(code, await code.survey(services, holder));
+    return work(code, await code.observe(services, holder));
   }
 
-  const command = (work: (code: typeof Commands, state: Survey) => Outcome): Outcome =>
+  const command = (work: (code: typeof Commands, state: ObservedState) => Outcome): Outcome =>
     inTurn(library, () => run((code, state) => work(code, state).finally(() => show(code)))).catch(
       (error: unknown) => {
         console.warn('A closed session could not be changed', error);
@@ -209,21 +209,21 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
       },
     );
 
-  function visitNow(isQuick: boolean): void {
+  function reconcileNow(isQuick: boolean): void {
     const isConcerned = closings.length + known.own.length + closedEntriesOf(doc).size > 0;
     if (queued.has(isQuick) || !isOn || !isConcerned || !['current', 'older'].includes(checkVersion(doc)))
       return;
     queued.add(isQuick);
     inTurn(library, async () => {
       const code = await import('./commands.ts').finally(() => queued.delete(isQuick));
-      if (isOn) await code.visit(services, holder, { isQuick }).finally(() => isOn && show(code));
-      if (isOn && isQuick) visitLater();
+      if (isOn) await code.reconcile(services, holder, { isQuick }).finally(() => isOn && show(code));
+      if (isOn && isQuick) reconcileLater();
     }).catch((error: unknown) => isOn && console.warn('A closed session could not be updated', error));
   }
 
-  const visitSoon = (): void => visitNow(true);
-  const moveWords = throttle(() => visitNow(false));
-  function visitLater(): void {
+  const reconcileSoon = (): void => reconcileNow(true);
+  const moveWords = throttle(() => reconcileNow(false));
+  function reconcileLater(): void {
     const isFounder = known.own.some(({ entries }) => seen?.own.includes(entries[0]?.by ?? ''));
     moveWords.after(isFounder ? SETTLE_MS : SECOND_MS);
   }
@@ -237,7 +237,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
     wasUntouched &&= !isTouched;
     if (changed.has(closedNotesOf(doc))) publish();
     if (origin === PURGE) return;
-    if (isTouched || changed.has(closedEntriesOf(doc))) visitSoon();
+    if (isTouched || changed.has(closedEntriesOf(doc))) reconcileSoon();
     if (closings.length === 0) return;
     if (moveWords.isPending()) return;
     const items = closings.flatMap(({ covered }) => covered.map((item) => entityOf(doc, 'items', item)));
@@ -250,7 +250,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
       [...items, ...others, closedNotesOf(doc)].some((type) => changed.has(type)) ||
       allTexts(doc).some(hasStrays)
     )
-      visitLater();
+      reconcileLater();
   }
 
   let twins: string | undefined;
@@ -259,7 +259,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
     twins = '';
     off.add(
       library.watch((all) => {
-        if (twins !== twinStamp(known.own, all)) visitLater();
+        if (twins !== twinStamp(known.own, all)) reconcileLater();
         twins = twinStamp(known.own, all);
       }),
     );
@@ -270,7 +270,7 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
     return library.settings.watch(`closed.entries.${series}`, (accepted) => {
       known = { ...known, series: sessionsIn(accepted) };
       publish();
-      visitSoon();
+      reconcileSoon();
     });
   }
 
@@ -291,18 +291,18 @@ export function openClosed<S extends { readonly doc: Y.Doc; dispose(): Promise<v
       if (meta === before.meta && days === before.days) return;
       const count = closings.length;
       publish();
-      if (closings.length > count) visitSoon();
-      else if (count > 0) visitLater();
+      if (closings.length > count) reconcileSoon();
+      else if (count > 0) reconcileLater();
     }),
   );
   off.add(
     library.settings.watch(`room:${id}`, (memory) => {
-      if (stamp !== roomStamp(memory)) visitSoon();
+      if (stamp !== roomStamp(memory)) reconcileSoon();
       stamp = roomStamp(memory);
     }),
   );
   publish();
-  visitSoon();
+  reconcileSoon();
 
   return {
     closed: {

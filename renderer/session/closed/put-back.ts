@@ -12,10 +12,10 @@ import { isLocked } from '../library/lock.ts';
 import type { MovedLine, Outcome } from './closed-types.ts';
 import { storedHolder } from './holder.ts';
 import { copyFiles } from './move.ts';
-import { type Survey, signerFor } from './survey.ts';
+import { type ObservedState, signerFor } from './observed-state.ts';
 
 /** The line leaves the session only once the open meeting has it on the disk. */
-export async function putBack(state: Survey, id: MeetingId, line: MovedLine): Outcome {
+export async function putBack(state: ObservedState, id: MeetingId, line: MovedLine): Outcome {
   const { services, holder, meeting } = state;
   if (!state.mayEdit) return fail('read-only');
   if (await holder.read(isLocked)) return fail('locked');

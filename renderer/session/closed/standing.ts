@@ -26,10 +26,14 @@ import { todayIn } from '../series/series-services.ts';
 import { keepFrame } from './frame.ts';
 import { storedHolder } from './holder.ts';
 import { copyFiles, eraseMoved } from './move.ts';
-import { addEntry, type Survey, signerFor } from './survey.ts';
+import { addEntry, type ObservedState, signerFor } from './observed-state.ts';
 
 /** Begins a session in the meeting of `state` with the readers of `parent`, unless the user may not. */
-export async function inherit(state: Survey, parent: Session, covered: readonly ItemId[]): Promise<boolean> {
+export async function inherit(
+  state: ObservedState,
+  parent: Session,
+  covered: readonly ItemId[],
+): Promise<boolean> {
   const { services, holder, circle, meeting } = state;
   const signer = signerFor(state, parent);
   if (!signer) return false;
@@ -64,14 +68,14 @@ export async function inherit(state: Survey, parent: Session, covered: readonly 
 }
 
 /** Whether closing an item in a meeting has yet to close it in the standing agenda of `series`. */
-export function isDueInSeries(series: Survey, { item, at }: Session): boolean {
+export function isDueInSeries(series: ObservedState, { item, at }: Session): boolean {
   const isSettled = (other: Session): boolean => other.item === item && (!other.isReopened || other.at >= at);
   return findItem(series.meeting.days, item) !== null && !series.sessions.some(isSettled);
 }
 
 /** A session that began without its parent's words, or in the standing agenda, takes their title when it can. */
 export async function takeTitle(
-  { services }: Survey,
+  { services }: ObservedState,
   { session, parent }: Session,
   covered: readonly ItemId[],
 ): Promise<void> {
@@ -100,7 +104,7 @@ export async function takeTitle(
 
 /** An occurrence that nobody has changed takes the standing agenda again and erases the earlier one. It stays untouched. */
 export async function clearUntouched(
-  { services, holder }: Survey,
+  { services, holder }: ObservedState,
   { item, covered }: { item: ItemId; covered: readonly ItemId[] },
 ): Promise<void> {
   const isDue = (doc: Y.Doc): boolean => {

@@ -15,6 +15,7 @@ import type { Stay } from '../run/run-state.ts';
 import { reportedSittings, sittingFrom } from '../run/sittings.ts';
 import { type Instant, MINUTE } from '../time.ts';
 
+/** An interval of time. */
 export interface Stretch {
   readonly from: Instant;
   /** `null`: it goes on. */

@@ -1,4 +1,5 @@
 // Who reads a closed session, and in which room (docs/sync-protocol.md, Closed sessions).
+// The whole model and its terms are at the head of renderer/session/closed/reconcile.ts.
 //
 // An open meeting holds signed *entries*, which are only ever added. Each says who belongs to one session as its signer knew
 // it, and seals the keys of one room to some of them. A session is the merge of its entries, in any order.

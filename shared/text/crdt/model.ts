@@ -1,4 +1,25 @@
-// The parts of the text model; docs/text-model.md explains how they fit together.
+// The text model: rich text as a CRDT in which no structural edit copies a character. Indenting, splitting, joining and moving only
+// change how existing characters are shown, so a concurrent edit to them still applies. docs/text-model.md has examples.
+//
+// What is stored. A text is a list of *strands*. A strand is one Y.Text with the characters of what began as one line, and they
+// never leave it. Each character has a Yjs id, and a *span* is a run of characters with consecutive ids. Enter inserts a *split
+// marker*, and markers cut a strand into *segments*. A *line* on the screen is one segment, or several that were joined at *seams*.
+// Deleting is a soft delete: it appends a *record* that names the ids to hide, and undo, restore and moves append records too.
+// Hidden characters are *erased*, or purged, later. Whoever edits somebody else's strand also stores a *context*, which is a vector
+// clock of what they had seen of it.
+//
+// What is shown. The *layout* is a pure function of the stored updates, so nothing is written when a merge arrives. From the
+// contexts, a reader rebuilds the *view* that each writer had (merge/history.ts). It merges a strand *stretch* by stretch: a stretch
+// is a range of adjacent characters, usually a word. The *heads* of a stretch are its latest edits that no other editor of it had
+// seen, and each head's writer saw one *version* of it. With one head, the stretch is shown as stored. Where the sum of concurrent
+// edits is not what is shown, the stretch is an *overlap*: equal versions count once, and *rival* ones are a conflict.
+//
+// A *ghost* is a character that reading yields although no Y.Text holds it. It is the tombstone of an erased character, a *virtual*
+// copy that the merge adds to keep a word whole, or a space at a seam. Nothing can be typed at a ghost, so an edit first stores the
+// ghosts of its lines, and writes down any merge result that it would disturb. That is *settling* (write/settle.ts).
+//
+// The rule: every word shown was in somebody's text in exactly that form, and every character that somebody typed and nobody
+// deleted is shown, unless it is in a conflict's other version or repeats the same correction.
 
 import type * as Y from 'yjs';
 import type { TreeNode } from '../build-tree.ts';

@@ -5,7 +5,7 @@ import {
   linesBegun,
   noteLinesBegun,
   noteSentencesBegun,
-  type Stint,
+  type TypingRun,
 } from '../../../../shared/doc/late-lines.ts';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import { createEditTimer } from '../../../../shared/doc/unread-edits.ts';
@@ -26,7 +26,7 @@ export function noteLineStarts(
   now: () => Instant,
   isUnread?: (item: ItemId) => boolean,
 ): Dispose {
-  let stint: (Stint & { readonly line: string | undefined }) | undefined;
+  let typing: (TypingRun & { readonly line: string | undefined }) | undefined;
   const timeEdit = createEditTimer(doc);
   const onTransaction = ({
     origin,
@@ -55,14 +55,14 @@ export function noteLineStarts(
           continue;
         const first = line.segments[0]?.id;
         const isBegun = begun.some((each) => each === first);
-        if (!stint || stint.line !== first || isBegun)
-          stint = {
+        if (!typing || typing.line !== first || isBegun)
+          typing = {
             line: first,
             since: isBegun ? after : since,
             known: knownTurns(doc, isUnread),
             times: new Map(),
           };
-        noteSentencesBegun(doc, line, stint, now());
+        noteSentencesBegun(doc, line, typing, now());
       }
     }
   };

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
 import { documentsOf } from '../../../../renderer/session/access/series-sharing.ts';
 import { storedHolder } from '../../../../renderer/session/closed/holder.ts';
-import { survey } from '../../../../renderer/session/closed/survey.ts';
-import { moveWordsIn } from '../../../../renderer/session/closed/visit.ts';
+import { observe } from '../../../../renderer/session/closed/observed-state.ts';
+import { moveWordsIn } from '../../../../renderer/session/closed/reconcile.ts';
 import { listMeetings } from '../../../../renderer/session/library/read-library.ts';
 import { ownNotesOf } from '../../../../renderer/session/meeting/closed/own-notes.ts';
 import type { OpenMeeting } from '../../../../renderer/session/meeting/open-meeting.ts';
@@ -75,7 +75,7 @@ test('a reader’s device that has not yet taken in the reopening leaves the ret
   note(await closeFor(open, ['Ben']), 'zqMinutes');
   const his = await ben.open(id);
   await sessionOf(his);
-  const before = await survey(ben.services, storedHolder(ben.services, id));
+  const before = await observe(ben.services, storedHolder(ben.services, id));
   await done(open.closed.reopen(PAY));
   await eventually(() => storedIn(his)).toEqual(['zqMinutes', 'zqTitle']);
   await moveWordsIn(before, before.closings);

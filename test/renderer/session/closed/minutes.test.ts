@@ -285,7 +285,7 @@ test('giving a closed action item to somebody who was not selected warns its wri
   stop();
 });
 
-test('the question about readers gets its people while other meetings are being visited', async () => {
+test('the question about readers gets its people while other meetings are being reconciled', async () => {
   const { ana, open } = await startBoard([]);
   let resolve = (): void => {};
   const promise = new Promise<void>((release) => (resolve = release));

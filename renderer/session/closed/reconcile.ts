@@ -1,5 +1,22 @@
-// One visit does all that is due for a meeting's closed sessions. It works only from what is stored, and each step can be
-// repeated, so a command only adds an entry and visits, and so does the first start after a crash.
+// Closed sessions: the model, and the loop that upholds it.
+//
+// A *closed session* keeps an agenda item's words from some of a meeting's members. It is a second document, the *closed meeting*,
+// which syncs in a relay room of its own. The *open meeting* is the ordinary one around it, where the item keeps only its place.
+// The rule: what is written in a session is never encrypted under a key that a link to the open meeting or its series gives.
+//
+// The open meeting stores the desired state as an append-only log of signed *entries* (shared/domain/closed/entries.ts). An entry
+// lists a session's *seats*, one for each person who was added or removed, and seals a room's keys to its *readers*: those who
+// belong and have joined. A *closing* is one closed item with its slots and its sessions, of which it has several if people closed
+// it concurrently. Sessions of one item with the same readers are *twins*, and are merged. A *standing* session belongs to the
+// series, and each meeting's own session inherits its readers. The *frame* is what a closed meeting copies from the open one: title,
+// date and people. A *holder* reads and edits a document, whether or not this window has it open.
+//
+// `observe` reads the *observed state*: the entries that this device has accepted, its keys, the members and the agenda.
+// `reconcile` then does whatever that state calls for: it adds the entries that are due, creates the closed meetings and joins
+// their rooms, and *moves* words into or out of them by copying, saving and only then erasing (move.ts).
+//
+// Reconciling works only from what is stored, and each step is idempotent. So a command only adds an entry and reconciles, and the
+// first start after a crash finishes what was begun.
 
 import {
   CLOSED_WITH,
@@ -21,8 +38,15 @@ import { followRoom, mendSeats } from './closed-room.ts';
 import { keepFrame } from './frame.ts';
 import { type ClosedServices, type Holder, storedHolder } from './holder.ts';
 import { moveIn, moveOut } from './move.ts';
+import {
+  isOutdated,
+  isReader,
+  type ObservedState,
+  observe,
+  putEntries,
+  signerFor,
+} from './observed-state.ts';
 import { clearUntouched, inherit, isDueInSeries, takeTitle } from './standing.ts';
-import { isOutdated, isReader, putEntries, type Survey, signerFor, survey } from './survey.ts';
 
 /** An entry can make another one due, as when a lost key has signed for its successor. */
 const MAX_ENTRIES = 50;
@@ -36,7 +60,7 @@ export async function seriesHolder(services: ClosedServices, holder: Holder): Pr
 }
 
 /** Adds one entry that is due, and says whether there was any. */
-async function addDueEntry(state: Survey, started?: ItemId): Promise<boolean> {
+async function addDueEntry(state: ObservedState, started?: ItemId): Promise<boolean> {
   for (const session of state.sessions.filter(({ isReopened }) => !isReopened)) {
     const standing = state.closings
       .flatMap((each) => each.standing)
@@ -57,7 +81,7 @@ async function addDueEntry(state: Survey, started?: ItemId): Promise<boolean> {
 }
 
 /** Writes the accepted entries, and what follows from them, into the open meeting. */
-async function markItems({ holder, accepted, sessions, closings, meeting }: Survey): Promise<void> {
+async function markItems({ holder, accepted, sessions, closings, meeting }: ObservedState): Promise<void> {
   const isFlagged = (id: ItemId): boolean => findItem(meeting.days, id)?.item.readers === 'ticked';
   const closed = closings.filter((each) => each.sessions.length > 0);
   const toClose = closed.filter(({ item }) => !isFlagged(item));
@@ -83,7 +107,7 @@ async function markItems({ holder, accepted, sessions, closings, meeting }: Surv
 }
 
 /** The entries leave together with the blanking: no other reader moves the same words meanwhile, and nobody types into the gap. */
-export async function moveWordsIn(state: Survey, closings: Survey['closings']): Promise<void> {
+export async function moveWordsIn(state: ObservedState, closings: ObservedState['closings']): Promise<void> {
   for (const { item, sessions, covered } of closings) {
     const session = sessions.find((each) => signerFor(state, each));
     if (session)
@@ -97,7 +121,7 @@ export async function moveWordsIn(state: Survey, closings: Survey['closings']): 
   }
 }
 
-async function returnWords(state: Survey, session: Session): Promise<void> {
+async function returnWords(state: ObservedState, session: Session): Promise<void> {
   const { services, holder, circle, meeting, closings } = state;
   const isOwn = session.entries.some(({ isReopened, by }) => isReopened && circle.own.includes(by));
   const isOpen =
@@ -117,7 +141,7 @@ async function returnWords(state: Survey, session: Session): Promise<void> {
 
 /** Two people who close an item apart for the same readers go on in one session. */
 async function mergeTwins(
-  { services, sessions }: Survey,
+  { services, sessions }: ObservedState,
   session: Session,
   covered: readonly ItemId[],
 ): Promise<void> {
@@ -125,23 +149,23 @@ async function mergeTwins(
     await moveIn(services, storedHolder(services, twin.session), session, covered);
 }
 
-interface Visiting {
+interface ReconcileOptions {
   /** A standing item that gets its session although nobody has changed the meeting. */
   readonly started?: ItemId;
   /** It only joins the sessions, so that they can be shown at once, and moves no words. */
   readonly isQuick?: boolean;
 }
 
-export async function visit(
+export async function reconcile(
   services: ClosedServices,
   holder: Holder,
-  { started, isQuick }: Visiting = {},
-): Promise<Survey> {
+  { started, isQuick }: ReconcileOptions = {},
+): Promise<ObservedState> {
   const series = await seriesHolder(services, holder);
-  const ofSeries = series && (await visit(services, series, { isQuick: isQuick === true }));
-  let state = await survey(services, holder);
+  const ofSeries = series && (await reconcile(services, series, { isQuick: isQuick === true }));
+  let state = await observe(services, holder);
   for (let count = 0; count < MAX_ENTRIES && (await addDueEntry(state, started)); count += 1)
-    state = await survey(services, holder);
+    state = await observe(services, holder);
   const here = new Set((await listMeetings(services.library)).map(({ id }) => id));
   for (const session of state.sessions) {
     const covered = state.closings.find(({ item }) => item === session.item)?.covered;
@@ -170,7 +194,7 @@ export async function visit(
     else if (series && ofSeries && isDueInSeries(ofSeries, session)) {
       const slots = findItem(ofSeries.meeting.days, session.item)?.item.slots ?? [];
       if (await inherit(ofSeries, session, [session.item, ...slots.map(({ id }) => id)]))
-        await visit(services, series);
+        await reconcile(services, series);
     }
   }
   return state;

@@ -1,4 +1,4 @@
-// What a device knows about one meeting's closed sessions, and how it adds an entry to them.
+// What a device knows about one meeting's closed sessions, and how it adds an entry to them. reconcile.ts has the model.
 
 import { hexToBytes } from '@noble/hashes/utils.js';
 import type * as Y from 'yjs';
@@ -36,7 +36,7 @@ import { readMemory } from '../library/rooms/shared-meetings.ts';
 import type { Circle } from './candidates.ts';
 import type { ClosedServices, Holder } from './holder.ts';
 
-export interface Survey {
+export interface ObservedState {
   readonly services: ClosedServices;
   readonly holder: Holder;
   readonly mayEdit: boolean;
@@ -76,7 +76,7 @@ async function accept(
   return library.settings.update(key, (kept) => [...new Map([...kept, ...added])]);
 }
 
-export async function survey(services: ClosedServices, holder: Holder): Promise<Survey> {
+export async function observe(services: ClosedServices, holder: Holder): Promise<ObservedState> {
   const { library, me, relays } = services;
   const { id } = holder;
   if (!relays) throw new Error('Closed sessions need the keys of this device');
@@ -125,17 +125,17 @@ export async function survey(services: ClosedServices, holder: Holder): Promise<
   };
 }
 
-export function isReader({ circle }: Pick<Survey, 'circle'>, { readers }: Session): boolean {
+export function isReader({ circle }: Pick<ObservedState, 'circle'>, { readers }: Session): boolean {
   return readers.some(({ id }) => circle.own.includes(id));
 }
 
 /** The key with which the user may add to a session. */
-export function signerFor({ keys, mayEdit }: Survey, { readers }: Session): DeviceKey | undefined {
+export function signerFor({ keys, mayEdit }: ObservedState, { readers }: Session): DeviceKey | undefined {
   return keys.find((key) => mayEdit && readers.some(({ id, role }) => id === key.id && role === 'edit'));
 }
 
-/** Whether the document has received an entry of the session since the survey. It may be the one that reopens it. */
-export function isOutdated({ accepted, offered }: Survey, doc: Y.Doc, { session }: Session): boolean {
+/** Whether the document has received an entry of the session since the state was observed. It may be the one that reopens it. */
+export function isOutdated({ accepted, offered }: ObservedState, doc: Y.Doc, { session }: Session): boolean {
   const seen = new Set([...accepted, ...offered].map(([signature]) => signature));
   return readSigned(doc).some(([signature, json]) => !seen.has(signature) && json.includes(session));
 }
@@ -155,9 +155,9 @@ interface Change {
   readonly ancestors?: readonly Signed[];
 }
 
-/** Stores the next entry of a session on this device. `visit` puts it into the document, also after a crash. */
+/** Stores the next entry of a session on this device. `reconcile` puts it into the document, also after a crash. */
 export async function addEntry(
-  { services, holder, under }: Survey,
+  { services, holder, under }: ObservedState,
   signer: DeviceKey,
   session: Founding & Partial<Session>,
   { seats, isReopened = false, ancestors = [] }: Change,
