@@ -54,6 +54,7 @@ const EXCEPTIONS: Readonly<Record<string, Partial<Record<Way, readonly string[]>
   'what a file says, while it is imported': {
     clock: [
       'features/import/archive/series-card.tsx',
+      'features/import/correction-words.ts',
       'features/import/findings-list.tsx',
       'features/import/record-outline.tsx',
     ],

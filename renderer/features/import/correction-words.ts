@@ -1,3 +1,5 @@
+import { formatClock } from '../../../shared/domain/calendar/display.ts';
+import { parseClock } from '../../../shared/domain/plan/plan-times.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
 import { type Suggested, selectLines } from '../../../shared/import/corrections/corrections.ts';
 import type { MadeCorrection, ReadFile } from './use-reading.ts';
@@ -43,6 +45,8 @@ export function describe({
 
 export function suggestionLabel({ kind, suggestion = '' }: Suggested): string {
   if (kind === 'look-alike') return t('import.mergePerson', { name: suggestion });
+  if (kind === 'presenter') return t('import.setPresenter', { name: suggestion });
+  if (kind === 'start') return t('import.startAt', { time: formatClock(parseClock(suggestion) ?? 0) });
   return t(suggestion === 'minutes' ? 'import.moveTo.minutes' : 'import.moveTo.preparation');
 }
 

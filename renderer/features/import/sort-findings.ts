@@ -28,8 +28,8 @@ const GROUPS: readonly { readonly id: FindingGroup['id']; readonly kinds: readon
   { id: 'corrections', kinds: ['correction'] },
   { id: 'structure', kinds: ['pdf', 'structure'] },
   { id: 'zone', kinds: ['time-zone'] },
-  { id: 'times', kinds: ['date', 'time', 'duration'] },
-  { id: 'people', kinds: ['person', 'look-alike'] },
+  { id: 'times', kinds: ['date', 'start', 'time', 'duration'] },
+  { id: 'people', kinds: ['person', 'presenter', 'look-alike'] },
   { id: 'notes', kinds: ['confidential', 'action'] },
   { id: 'formatting', kinds: ['columns', 'link', 'encoding'] },
 ];

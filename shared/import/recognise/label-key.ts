@@ -11,7 +11,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   duration: 'dauer|minuten|duree|duracion|minutos|timebox|time box|time-box|allotted time',
   logistics: 'links|meeting links',
   location: 'ort|raum|sitzungsort|lieu|salle|lugar|sala',
-  present: 'anwesend|anwesende|anwesenheit|presents|presentes|presente|presence|asistencia|attended',
+  present:
+    'anwesend|anwesende|anwesenheit|presents|presentes|presente|presence|asistencia|attended|attended by|participating|who was here|who is here|who’s here|asisten|asistieron|teilgenommen|etaient presents',
   attendees:
     'teilnehmer|teilnehmende|teilnehmerinnen|teilnehmerinnen und teilnehmer|teilnehmer und teilnehmerinnen|teilnehmerliste|asistentes|participantes|roll call|role call|late attendees|other participants|check-in|sign-in|rollcall|in attendance|required attendees|optional attendees',
   apologies:
@@ -23,7 +24,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   scribe:
     'protokollfuhrung|protokollfuhrer|protokollant|protokollantin|schriftfuhrer|schriftfuhrerin|secretaire|secretaire de seance|secretario|secretaria|notes by',
   agenda:
-    'tagesordnung|themen|programm|ordre du jour|orden del dia|temas|programa|meeting summary|agenda topics|tagesordnungspunkte',
+    'new topics|main topics|topics for discussion|items for discussion|topics discussed|tagesordnung|themen|programm|ordre du jour|orden del dia|temas|programa|meeting summary|agenda topics|tagesordnungspunkte',
   minutes: 'protokoll|compte rendu|compte-rendu|proces-verbal|acta|desarrollo|desarrollo de la reunion',
   notes: 'notizen|anmerkungen|bemerkungen|remarques|notas|observaciones',
   'action items':

@@ -1,20 +1,27 @@
-// The times at which a document says, in passing, that its meeting began: "The chair called the meeting to order at 7:05 pm."
+// The start that a document gives outside its section about the date: "The chair called the meeting to order at 7:05 pm."
 
-import type { TimeOfDay } from '../../domain/time.ts';
+import type { CalendarDate, TimeOfDay } from '../../domain/time.ts';
+import { calendarDate, findDates } from '../../grammar/dates.ts';
 import { readTime, type WrittenTime } from '../../grammar/times.ts';
 import { linesOfParts } from '../report/written-lines.ts';
 import type { Page } from '../tree/page.ts';
-import { OTHER_MEETING } from './dates/date-candidates.ts';
+import { OTHER_MEETING, sentencesOf } from './dates/date-candidates.ts';
 import { fold } from './label-key.ts';
 
 const OPENING =
-  /\b(?:call(?:ed|s)? (?:\S+ ){0,5}to order|(?:meeting|session) (?:was |is )?(?:declared )?(?:open|start|beg[au]n|commenc|conven)|opened the meeting)|^(?:start(?:ed| time)?|open(?:ed|ing)?|beginn|debut|inicio)(?: ?:| at| um)/;
+  /\b(?:call(?:ed|s)? (?:\S+ ){0,5}to order|(?:meeting|session) (?:was |is )?(?:declared )?(?:open|start|beg[au]n|commenc|conven)|opened the meeting)|^(?:start(?:ed| time)?|open(?:ed|ing)?|beginn|debut|inicio)(?: at| um)|^(?:(?:meeting|heure d\S?|hora de) ?)?(?:start(?:ed|s)?|open(?:ed|ing)?|(?:sitzungs)?beginn|debut|ouverture|inicio)(?: (?:time|de[rs]? (?:la )?\w+))? ?:|\b(?:eroffnet die|(?:sitzung|versammlung) (?:wird|wurde|beginnt) (?=um)|seance est ouverte|abre la sesion)/;
+const TIME_LABEL = /^\W*(?:(?:meeting|date (?:and|&)) )?(?:time|when|zeit|uhrzeit|heure|hora) ?:/;
+const ENDING =
+  /\b(?:clos|end(?:s|ed|e)?\b|adjourn|finish|until(?<!\d\S* until)|updated|edited|posted|published|created|generated)/;
+/** A label for the time, or the meeting's own date, counts only in so many first lines. */
+const HEAD_LINES = 15;
 const FIRST_LINES = 80;
 /** Without "am" or "pm", an earlier time may be in the evening. */
 const EARLIEST_SURE = 9 * 60;
 
 /** "10.03" is more often a date or a section than a time, unless it has "am" or "pm". */
-export function timesIn(text: string): WrittenTime[] {
+export function timesIn(written: string): WrittenTime[] {
+  const text = written.replace(/(?<=\d)T(\d\d:\d\d)(?::00)?Z/i, ' $1');
   const starts = text.matchAll(
     /(?<![\w:./+#])\d\d?(?:[:h]\d\d|(?:\.\d\d)? ?(?:[ap]\.?m\b|Uhr\b))|(?<![\w:./+#-])\d\d?(?= ?[–-] ?\d\d?(?::\d\d| ?[ap]m))/gi,
   );
@@ -23,22 +30,41 @@ export function timesIn(text: string): WrittenTime[] {
   );
 }
 
-/** The first lines that say when the meeting was opened, each with that time. */
-export function openingLines({ parts }: Page): { line: number; text: string; time: WrittenTime }[] {
-  return linesOfParts(parts.slice(0, FIRST_LINES).filter((part) => !part.corrected))
-    .slice(0, FIRST_LINES)
-    .flatMap(({ line, text }) => {
-      const words = fold(text.slice(0, 400));
-      const at = OTHER_MEETING.test(words) ? -1 : words.search(OPENING);
-      const [time] = at < 0 ? [] : timesIn(words.slice(at).split(/(?<=[a-z]{3})\. /, 1)[0] ?? '');
-      return time ? [{ line, text, time }] : [];
-    });
-}
-
-/** `null` unless exactly one line says it, and the half of the day is plain. */
-export function openingTime(page: Page): TimeOfDay | null {
-  const [only, other] = openingLines(page);
-  if (!only || other) return null;
-  const { start, halfless } = only.time;
-  return start >= EARLIEST_SURE || !halfless?.includes(start) ? start : null;
+/**
+ * The time at which minutes say that the meeting was opened, or that the head gives under a label or beside the meeting's date.
+ * `null` unless all such lines agree, and the half of the day is plain.
+ */
+export function openingTime(
+  { parts }: Page,
+  date: CalendarDate | null,
+  isMinutes: boolean,
+): TimeOfDay | null {
+  const lines = linesOfParts(
+    parts.slice(0, FIRST_LINES).filter((part) => !part.corrected && !('isMetadata' in part)),
+  );
+  const times = lines.slice(0, FIRST_LINES).flatMap(({ text, depth }, i) => {
+    const words = fold(text.slice(0, 400));
+    if (OTHER_MEETING.test(words)) return [];
+    const at = isMinutes ? words.search(OPENING) : -1;
+    if (at >= 0) return timesIn(words.slice(at).split(/(?<=[a-z]{3})\. /, 1)[0] ?? '').slice(0, 1);
+    const dates = findDates(text).map((one) => calendarDate(one, Number(date?.slice(0, 4))));
+    const isOwn = dates.length > 0 ? date !== null && dates[0] === date : TIME_LABEL.test(words);
+    const isAboutNext = lines
+      .slice(Math.max(i - 3, 0), i)
+      .some((one) => one.text.length < 30 && OTHER_MEETING.test(one.text));
+    const isStamp = /\d:\d\d:(?!00z)/.test(words);
+    const counts = isOwn && i < HEAD_LINES && depth < 2 && !isAboutNext && !isStamp && !ENDING.test(words);
+    // "0:10" under the label "Time" is a length.
+    return counts
+      ? timesIn(
+          sentencesOf(words.length < 400 ? text : '').find((one) => findDates(one).length === dates.length) ??
+            '',
+        )
+          .slice(0, 1)
+          .filter(({ start }) => start >= 60)
+      : [];
+  });
+  const [time] = times;
+  if (!time || times.some(({ start }) => start !== time.start)) return null;
+  return time.start >= EARLIEST_SURE || !time.halfless?.includes(time.start) ? time.start : null;
 }

@@ -125,7 +125,7 @@ function withTarget(node: HtmlNode, report: ReportDraft): HtmlNode {
   const text = linesOf([node]).join(' ');
   if (
     node.tag === 'a' &&
-    /^(?:https?:\/\/|tel:|mailto:)/.test(href) &&
+    /^(?:\w+:\/\/|tel:|mailto:|xmpp:|sips?:|matrix:)/.test(href) &&
     !text.includes(href.replace(/^\w+:(?:\/\/)?/, '').replace(/\/$/, ''))
   ) {
     return { ...node, children: [...node.children, { type: 'text', text: ` ${href}` }] };

@@ -14,19 +14,15 @@ import { message } from '../../i18n/message.ts';
 import type { Correction } from '../corrections/corrections.ts';
 import { type DefaultTitles, ENGLISH_TITLES } from '../default-titles.ts';
 import { readAgendaLines } from '../paste/paste-lines.ts';
-import { compareFacts } from '../report/compare-facts.ts';
-import { compareItems, type ItemSource } from '../report/compare-items.ts';
-import { compareOutcomes, findRepeatedActions, softenProse } from '../report/compare-outcomes.ts';
-import { findFalseItems, findUnreadAgenda } from '../report/compare-outline.ts';
-import { comparePeople } from '../report/compare-people.ts';
+import { checkResult } from '../report/check-result.ts';
 import type { ReportDraft } from '../report/fidelity-report.ts';
-import { linesOfParts } from '../report/written-lines.ts';
 import { richDoc } from '../rich-text/rich-blocks.ts';
 import type { Page, PageTable } from '../tree/page.ts';
 import type { DayDraft } from './agenda/agenda-draft.ts';
 import { readAgenda } from './agenda/agenda-reader.ts';
 import { buildDays } from './agenda/build-agenda.ts';
 import { knownItems } from './agenda/finish-proposal.ts';
+import { withPresenters } from './agenda/named-presenters.ts';
 import { withPrintedFacts } from './agenda/printed-facts.ts';
 import { readProposals } from './agenda/read-proposals.ts';
 import { spanAgenda } from './agenda/span-agenda.ts';
@@ -130,7 +126,9 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
   const moderators = pageModerators(parts, people, report).map(people.fullName);
   if (page.isInvitation && dates.opening !== null) spanAgenda(agenda, placed.title, page.minutes);
   const isKnown = (name: string): boolean => people.isKnown(name) || moderators.includes(name);
-  const drafts = page.isOwn ? withPrintedFacts(agenda, { report, moderators, isKnown }) : agenda;
+  const drafts = page.isOwn
+    ? withPrintedFacts(agenda, { report, moderators, isKnown })
+    : withPresenters(agenda, people, report);
   // Quorum's title block sums up the moderators of all blocks.
   const ofBlocks = page.isOwn ? drafts.flatMap(({ blocks }) => blocks.flatMap((one) => one.moderators)) : [];
   const ofMeeting = moderators.filter((name) => !ofBlocks.includes(name));
@@ -144,7 +142,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
       (page.isOwn || page.isInvitation
         ? null
         : (statedStart(guess ? [guess, ...stated] : stated, firstDay, report) ??
-          (isRecord ? openingTime(page) : null))),
+          openingTime(page, firstDay, isRecord))),
     moderators: ofMeeting,
   });
   if (page.isOwn) for (const name of ofMeeting) people.name(name, 1, 'moderator');
@@ -201,28 +199,9 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     next: next.map((meeting) => ({ ...meeting, title: meeting.title || titles.nextMeeting })),
   };
   reportDoubts(record, placed, { titles, doubt, isPast: from < today }, report);
-  if (page.isOwn || page.isInvitation) return record;
-  const settled = new Set(parts.flatMap(({ part }) => (part.corrected ? part.line : [])));
-  const source: ItemSource = {
-    headings: page.parts.filter((part) => part.kind === 'heading'),
-    isMinutes: isRecord,
-    isPerson: (name) => people.isKnown(people.fullName(name)),
-    isSettled: ({ line, title }) => settled.has(line) || title === titles.notes,
-  };
-  compareItems(drafts, planned, source, report);
-  const drafted = drafts.flatMap(({ blocks }) => blocks.flatMap((block) => block.items));
-  compareFacts(record, placed, { firstItem: drafted[0]?.line ?? 0, isMinutes: isRecord }, report);
-  findUnreadAgenda(placed, drafted, report);
-  findFalseItems(
-    page.parts,
-    drafted.filter((item) => !source.isSettled?.(item)),
-    report,
-  );
-  const written = linesOfParts(page.parts);
-  comparePeople(record, written, report);
-  findRepeatedActions(record, report);
-  softenProse(record, placed, report);
-  if (isRecord) compareOutcomes(items, written, report);
+  const isPerson = (name: string): boolean => people.isKnown(people.fullName(name));
+  const agendaRead = { drafts, days: planned, notesTitle: titles.notes, isMinutes: isRecord, isPerson };
+  if (!page.isOwn && !page.isInvitation) checkResult(record, placed, agendaRead, report);
   return record;
 }
 
@@ -270,6 +249,8 @@ function pageModerators(parts: readonly Placed[], people: PeopleBook, report: Re
     report.read(entry.line, entry.text, 'moderator');
     if (entries.some(({ remark }) => remark !== ''))
       report.find('leftover', entry.line, entry.text, message('import.finding.besideChair'));
+    for (const { name, email } of entries)
+      if (name !== '' && email !== '') people.list(people.fullName(name), 'named', { email }, entry.line);
     return entries.map(({ name }) => name).filter(Boolean);
   });
 }

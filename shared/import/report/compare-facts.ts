@@ -1,30 +1,29 @@
-// Compares what a source states about its meeting as a whole with the result: its start, its weekday and who comes.
+// Finds a date, a weekday or a clock time that a source gives for its meeting, and the result lacks.
 
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { agendaItems } from '../../domain/plan/find-item.ts';
-import { findDates } from '../../grammar/dates.ts';
+import { formatClock } from '../../domain/plan/plan-times.ts';
+import { findDates, withoutDates } from '../../grammar/dates.ts';
 import { OTHER_MEETING } from '../recognise/dates/date-candidates.ts';
-import { isListed } from '../recognise/doubt-people.ts';
-import { MORE_PEOPLE } from '../recognise/doubt-words.ts';
 import { fold } from '../recognise/label-key.ts';
-import { openingLines, timesIn } from '../recognise/opening-time.ts';
+import { timesIn } from '../recognise/opening-time.ts';
 import { isClockTable } from '../recognise/outline/forms.ts';
-import type { PlacedPage } from '../recognise/placed-part.ts';
-import { zoneOf } from '../recognise/vocabulary.ts';
 import type { ReportDraft } from './fidelity-report.ts';
-import { linesOfParts } from './written-lines.ts';
+import { isCorrected, type OutlineLine } from './written-lines.ts';
 
-type Line = ReturnType<typeof linesOfParts>[number];
-
-const HEAD_LINES = 40;
+/** The head ends at the first item, but has at least and at most so many lines. */
+const HEAD = { least: 6, most: 60 };
 const HALF_DAY = 12 * 60;
-/** A time that opens its line, or stands beside a word for the meeting or its time. */
-const WHEN = /^\W*\d|\b(?:meet\w*|call|held|starts?|time|when|zeit|uhrzeit|heure|hora|\w{3,6}day)\b/;
-const NO_START =
-  /\b(?:end(?:ed|s)?|clos(?:ed?|ing)|adjourn|finish|ende|fin|deadline|updated|edited|modified|created|posted)\b|\d:\d\d:\d\d/;
-/** Times that the importer does not read: "at noon", "1520-1720", "1400 UTC". */
-const UNREAD_TIME =
-  /\b(?:at|12) (?:noon|midday)\b|(?<![\w/.-])(?!20\d\d ?[-–] ?20\d\d)(?:[01]\d|2[0-3])[0-5][05](?: ?[-–] ?(?:[01]\d|2[0-3])[0-5][05](?![\d-])| ?(?:utc|gmt|hrs|hours|z)\b)/;
+/** "19:00", "7pm", "19h", "13 - 16 Uhr", "19.30 h", "at noon", "1520-1720", "1400 UTC", "T1400Z" */
+const CLOCK =
+  /(?<![\w:./#+])(?:[01]?\d|2[0-3])(?:[:h][0-5]\d(?!\d)|(?:\.[0-5]\d)? ?(?:[ap]\.?m\b|uhr|o.clock|horas|heures|utc|gmt|ces?t|[ecmp][sd]?t\b)|\.[0-5]\d ?(?:h|[-–] ?\d\d?\.\d\d)\b|(?<=\d\d)h\b)|\dt\d\d:?\d\d|\b(?:at|um|kl\.?|from) \d\d?\.[0-5][05]\b|\b(?:noon|midday)\b|(?<![\w/.-])(?!20\d\d ?[-–] ?20\d\d)(?:[01]\d|2[0-3])[0-5][05](?: ?[-–] ?(?:[01]\d|2[0-3])[0-5][05](?![\d-])| ?(?:[a-z]{1,2}[sdm]t|cet|utc|hrs|hours|h|z)\b)|(?<=(?:time|start|at):? )(?:[01]\d|2[0-3])[0-5]\d\b(?![-/])/;
+/** Below the head, a time counts beside a word for a beginning, or under a label for the time. */
+const BEGINS =
+  /^\W*(?:\S+ ){0,2}(?:times?|when|date|zeit|uhrzeit|heure|hora\w*)\b[^:]{0,15}:|to order|^(?:\S+ ){0,7}\W*(?:start(?:ed)?\b|beg[aiu]n|open(?:ed|s)\b|commenc|conven|eroffn|debut|ouvert|inici|comien|abre\b)/;
+const ENDS =
+  /^\D*\b(?:end(?:ed|s|e)?|clos(?:ed?|ing)|adjourn\w*|finish\w*|fin|until|deadline|joined|arrived|left|updated|edited|modified|created|posted|published|generated)\b/;
+const ABOUT_NEXT = /\b(?:next|upcoming|future|nachste\w*|prochaine?s?|proxim[ao]s?)\b/;
+const DATE_LABEL = /^\W*(?:\S+ )?(?:date|when|datum|termin|fecha)\b[^:]{0,15}:/;
 /** Each matches text that ends with the name of its day, from Sunday on. */
 const WEEKDAYS = [
   'sun|sunday|sonntag|dimanche|domingo',
@@ -39,57 +38,70 @@ const WEEKDAYS = [
 /** `firstItem` is the line of the first agenda item. */
 export function compareFacts(
   record: MeetingRecord,
-  { page }: PlacedPage,
-  { firstItem, isMinutes }: { readonly firstItem: number; readonly isMinutes: boolean },
+  source: readonly OutlineLine[],
+  firstItem: number,
   report: ReportDraft,
 ): void {
-  const lines = linesOfParts(page.parts.filter((part) => !isClockTable(part) && !part.corrected))
-    .filter(({ text }) => text !== '' && text.length < 400)
-    .map((one) => ({ ...one, text: one.text.replace(/https?:\S+/g, '') }));
-  const head = lines
-    .slice(0, HEAD_LINES)
-    .filter(({ line, text }) => line < firstItem && !OTHER_MEETING.test(text));
+  const [day] = record.days;
+  const isOwn = (date: { day: number; month: number }): boolean =>
+    record.days.some((one) => one.date.endsWith(`-${pad(date.month)}-${pad(date.day)}`)) ||
+    record.days.some((one) => one.date.endsWith(`-${pad(date.day)}-${pad(date.month)}`));
+  let isAboutNext = false;
+  const lines = source.flatMap((one, at) => {
+    const text = one.text.slice(0, 400).replace(/https?:\S+/g, '');
+    const words = fold(text);
+    if (one.level > 0 || words.endsWith(':')) isAboutNext = ABOUT_NEXT.test(words);
+    if (isAboutNext || OTHER_MEETING.test(text) || isCorrected(one)) return [];
+    // A world clock and an item's own line give other times.
+    if (isClockTable(one.part) || (one.line === firstItem && one.depth > 0)) return [];
+    const isHead = (at < HEAD.least && one.depth === 0) || (at < HEAD.most && one.line < firstItem);
+    return { ...one, text, words, isHead, isEarly: at < HEAD.most, dates: findDates(text) };
+  });
 
   const start = agendaItems(record.days)[0]?.start;
-  const isStart = ({ text }: Line): boolean =>
-    timesIn(text).length > 0 &&
-    !NO_START.test(fold(text)) &&
-    (WHEN.test(fold(text)) || findDates(text).length > 0);
-  const stated = [...head.filter(isStart), ...openingLines(page)];
-  if (start === null) stated.push(...head.filter(({ text }) => UNREAD_TIME.test(fold(text))));
-  const agrees = ({ text }: Line): boolean =>
+  const timed = lines.filter(({ words, dates, isHead, isEarly, text, listed: isEntry }) => {
+    if (!CLOCK.test(dates.length > 0 && !/\dt\d/.test(words) ? fold(withoutDates(text)) : words))
+      return false;
+    if (ENDS.test(words) || /t00:00|t\d\d:\d\d:(?!00)/.test(words)) return false;
+    // A time beside another date is that of another event.
+    if (dates.length > 0 && !day?.undated)
+      return (
+        dates.some(isOwn) && (isHead || !isEntry || BEGINS.test(words)) && (isEarly || words.length < 60)
+      );
+    if (isHead || (start === null && isEarly && /^\W*\d.{0,30}$/.test(words) && !isEntry)) return true;
+    return BEGINS.test(words) && (isEarly || /meeting|sitzung|seance|reunion/.test(words));
+  });
+  const agrees = ({ text }: OutlineLine): boolean =>
     start != null && timesIn(text).some((time) => time.start % HALF_DAY === start % HALF_DAY);
-  if (stated[0] && start !== undefined && !stated.some(agrees))
-    report.find('time', stated[0].line, stated[0].text, { key: 'import.finding.otherStart' });
+  const stated = timed.find(
+    ({ words }) =>
+      start === null ||
+      (!/\d:\d\d:\d\d/.test(words) && (words.length < 60 || BEGINS.test(words) || /meet|held/.test(words))),
+  );
+  if (stated && start !== undefined && !timed.some(agrees)) {
+    const [time] = timesIn(stated.text);
+    const suggestion = time && !time.halfless?.includes(time.start) ? formatClock(time.start) : undefined;
+    report.find('start', stated.line, stated.text, { key: 'import.finding.otherStart' }, suggestion);
+  }
 
-  const [day] = record.days;
-  const misdated = day && !day.undated && head.find(({ text }) => hasOtherWeekday(text, day.date));
+  const dated = lines.filter(({ dates, isHead, words }) => dates[0] && (isHead || DATE_LABEL.test(words)));
+  const isStated = dated.some(({ dates }) => dates.some(isOwn));
+  const full = dated.find(({ dates, text }) => dates[0]?.year && !dates[0].ambiguous && text.length < 100);
+  const isAsked = report.finish().findings.some(({ reason }) => /otherDate|ambiguous/.test(reason.key));
+  if (full && !isAsked && (!day || day.undated || (!isStated && DATE_LABEL.test(full.words))))
+    report.find('date', full.line, full.text, { key: 'import.finding.unreadDate' });
+  if (!day || day.undated) return;
+  // "Wednesday, 15 June" confirms the date in the file's name.
+  if (isStated) report.soften(({ reason }) => reason.key === 'import.finding.dateFromName');
+  const misdated = dated.find(({ text }) => hasOtherWeekday(text, day.date));
   if (misdated)
     report.find('date', misdated.line, misdated.text, {
       key: 'import.finding.otherWeekday',
       values: { usedDate: day.date },
     });
-
-  const present = record.people.filter(({ kind }) => kind === 'attendee').length;
-  const lists = lines.flatMap((one, i) => {
-    const [, label = '', count = '', beside = ''] =
-      /^([^:(]{2,40}?)(?: ?\((\d{1,3})\))? ?(?::(.*)|$)/.exec(one.text) ?? [];
-    const isRoll = zoneOf(label) === 'attendees' || MORE_PEOPLE.test(fold(label));
-    return isRoll ? { ...one, count: Number(count), names: beside.trim() || (lines[i + 1]?.text ?? '') } : [];
-  });
-  // The lists of minutes are looked over in more detail (doubt-people.ts).
-  const unread =
-    !isMinutes && present === 0 && lists.find(({ names }) => names.includes(' ') && isListed(names));
-  if (unread) report.find('structure', unread.line, unread.text, { key: 'import.finding.unreadNames' });
-  const counted = lists.find(
-    ({ count }) => count > present + record.people.filter(({ kind }) => kind === 'guest').length,
-  );
-  if (counted && present > 0)
-    report.find('structure', counted.line, counted.text, {
-      key: 'import.finding.otherCount',
-      values: { count: present },
-    });
 }
+
+const pad = (number: number): string => String(number).padStart(2, '0');
 
 /** Whether the text gives the date with a weekday that it does not fall on. */
 function hasOtherWeekday(text: string, date: string): boolean {

@@ -11,7 +11,7 @@ import { isPlanned } from '../recognise/agenda/item-line.ts';
 import { fold } from '../recognise/label-key.ts';
 import { isAgendaHeading } from '../recognise/vocabulary.ts';
 import type { FindingKind, ReportDraft } from './fidelity-report.ts';
-import { linesOfParts } from './written-lines.ts';
+import { linesOfParts, type OutlineLine } from './written-lines.ts';
 
 export interface Heading {
   readonly line: number;
@@ -42,17 +42,18 @@ const ONLY_LENGTH = new RegExp(
   'u',
 );
 const CLOCK = /(?<![\d:./])(?:[01]?\d|2[0-3])(?::[0-5]\d(?![\d:])|(?:\.[0-5]\d)? ?[ap]\.?m\b)/i;
-/** Names set apart at the end of a title, before a bracket that may say more, or at its start. */
-const NAMES = [
-  /[([]([^()[\]]{2,80})[)\]][ .,:]*$/,
-  /(?: [–—-]{1,2} |,? by )([^()–—]{2,80}?)(?: \(.*)?$/,
-  /^([^:]{2,40}): /,
-];
-const PRESENTER =
-  /^(?:presenters?|presented by|speakers?|led by|lead|referent(?:in)?|intervenant|ponente) ?: ?\p{Lu}/iu;
+/** Where a title may set its presenters apart: in brackets, behind a dash, a comma or "by", and before a colon or a dash. */
+const ASIDES =
+  /[([](?:name=)?([^()[\]]{2,80})[)\]]|(?: [–—|/>-]{1,2}|,|:| by| with| from| von| par| por) ([^()[\]–—,:]{2,60}?)(?= ?[([,]| [–—|-] |\.?$)|^([^:([–—]{2,40}?)(?::| [–—-]) /g;
+/** Any label above a name may mean the presenter, except those of other duties. */
+const LABELLED = /^(\p{L}[\p{L} ()]{1,24}?)(?: ?:|(?<=\bby)) (\S.{1,80})$/u;
+const OTHER_DUTY =
+  /next|week|locat|venue|place|room|member|scribe|note|minute|second|mov|propos|present$|attend|absen|apolog|regret|action|vot|favou?r|against|abst|nomin|elect|^(?:for|yes|no)$/i;
+const LEADS = /present[ei]|speaker|\ble[ae]?d\b|referent|intervenant|ponente/i;
 const USUAL_END =
   /next|upcoming|adjourn|clos|other business|\baob\b|action|nachste|sonstig|divers|prochain|proxim/;
-const CUT_OFF = / (?:the|an?|of|and|or|with|[/&])$/;
+const CUT_OFF =
+  / (?:the|an?|of|and|or|with|for|und|der|die|des|für|von|zu[mr]?|über|et|de|du|y|[/&])$|\([^)…]*$/;
 
 export function compareItems(
   drafts: readonly DayDraft[],
@@ -67,9 +68,13 @@ export function compareItems(
   const find = (kind: FindingKind, { draft, title }: Item, key: MessageKey): void =>
     report.find(kind, draft.line, title, { key });
   for (const item of outsideAgenda(items, source)) find('structure', item, 'import.finding.outsideAgenda');
-  const named = items.filter((item) => namesIn(item.title).some((names) => names.every(isFullName)));
-  // Several titles that end in a bracket with a name or a handle follow a habit of the author's.
-  const signed = items.filter(({ title }) => isSigned(title));
+  // Capitalised words in one title may be any name. In several titles, they follow a habit of the author's.
+  const isHabit = items.filter(({ title }) => asidesOf(title).some(isSignature)).length > 1;
+  const tagOf = (title: string): string | undefined =>
+    [/[([](\p{Ll}{2,12}|\p{Lu}\p{Ll}\p{L}{0,12})[)\]]\W*$/u.exec(title.slice(-40))?.[1]].find(
+      (tag) => tag && !REMARK.test(tag),
+    );
+  const isTagged = items.filter(({ title }) => tagOf(title)).length > 1;
   for (const item of items) {
     const { draft, duration, presenters } = item;
     const title = item.title.slice(0, 300).replace(/https?:\S+/g, '');
@@ -78,42 +83,90 @@ export function compareItems(
     if (!duration && isUndated && LENGTH.test(title)) find('duration', item, 'import.finding.lengthInTitle');
     else if (draft.start === null && isUndated && !source.isMinutes && CLOCK.test(title))
       find('time', item, 'import.finding.timeInTitle');
-    if (CUT_OFF.test(item.title)) find('structure', item, 'import.finding.cutShort');
-    // Capitalised words in one title may be any name. Beside a duration, or in many titles, they are people.
+    const lines = linesOfItem(draft);
+    const [next] = lines.filter(({ line }) => line > draft.line);
+    const isWrapped = /^.{50,}[\p{L},]$/u.test(title) && next?.line === draft.line + 1 && next.depth === 0;
+    if (CUT_OFF.test(item.title) || (isWrapped && /^\p{Ll}[^:]*$|^[^:.]{1,40}$/u.test(next.text)))
+      find('structure', item, 'import.finding.cutShort');
     const isPresenter = (name: string): boolean =>
+      name.startsWith('@') ||
       source.isPerson(name) ||
-      (isPersonal(name) && !CODE.test(name) && (duration !== '' || (named.length > 2 && isFullName(name))));
-    const isNamed = namesIn(title).some((names, i) => names.every(i < 2 ? isPresenter : source.isPerson));
-    if (presenters.length === 0 && (isNamed || (signed.length > 1 && isSigned(item.title))))
-      find('structure', item, 'import.finding.nameInTitle');
-    compareText(item, source, report);
+      (isHabit && isSignature(name) && !title.startsWith(name)) ||
+      (duration !== '' &&
+        !title.startsWith(name) &&
+        isPersonal(name) &&
+        !CODE.test(name) &&
+        !REMARK.test(name));
+    const tag = isTagged && tagOf(title);
+    const names = [
+      asidesOf(title).filter(isPresenter),
+      tag ? [tag] : [],
+      title.match(/(?<=^|[/,:–—-] | by )@[\w-]+(?![\w/-])|(?<= )@[\w-]+$/g) ?? [],
+    ].find(({ length }) => length > 0);
+    if (presenters.length === 0 && names && !/\b(?:moved|motioned|seconded)\b/i.test(title))
+      report.find(
+        'presenter',
+        draft.line,
+        item.title,
+        { key: 'import.finding.nameInTitle' },
+        names.join(', ').replaceAll('@', ''),
+      );
+    else compareText(item, lines, source, report);
   }
 }
 
-function isSigned(title: string): boolean {
-  const [name = ''] = NAMES[0]?.exec(title.slice(0, 300))?.[1]?.split(/ ?[,/&] ?| and /) ?? [];
-  return /^@[\w-]+$/.test(name) || (isFullName(name) && !CODE.test(name));
+/** What stands in brackets after a title, and is nobody. */
+const REMARK =
+  /^(?:all|slides?|links?|pdf|github|issues?|draft|optional|cont\w*|vote|info\w*|discussion|decision|none|tb[acd]|new|done|open|closed|public|private|confidential|\w+(?:ed|ing|ly|[^aeiou]s))$/i;
+
+const isSignature = (name: string): boolean => name.startsWith('@') || (isFullName(name) && !CODE.test(name));
+
+export const linesOfItem = ({ line, prep, notes }: ItemDraft): OutlineLine[] =>
+  linesOfParts([{ kind: 'text', line, nodes: [...prep, ...notes] }]);
+
+/** The names in a text that has nothing else; otherwise one name that is nobody's. */
+function onlyNames(text: string): string[] {
+  const { names, rest } = splitNames(text);
+  const handles = rest.flatMap((one) => (text.includes(`@${one}`) ? `@${one}` : []));
+  return names.length + handles.length > 0 && rest.length === handles.length ? [...names, ...handles] : [''];
 }
 
-/** The names in each of the places of `NAMES`; a place without any has one that is nobody's. */
-function namesIn(title: string): string[][] {
-  return NAMES.map((pattern) => {
-    const { names, rest } = splitNames(pattern.exec(title.slice(0, 300))?.[1] ?? '');
-    return names.length > 0 && rest.length === 0 ? names : [''];
-  });
-}
+/** What is set apart in a title and has the form of a name. */
+const asidesOf = (title: string): string[] =>
+  [...title.slice(0, 300).matchAll(ASIDES)].flatMap(([, bracket, behind, before]) =>
+    bracket
+      ? [...splitNames(bracket).names, ...(bracket.match(/(?<!\w)@\p{Ll}[\w-]*(?![\w/-])/gu) ?? [])]
+      : onlyNames(behind ?? before ?? '').filter(Boolean),
+  );
 
 /** Looks in an item's text for its own duration and presenter, and for timed items that were taken for notes. */
-function compareText({ draft, duration, presenters }: Item, source: ItemSource, report: ReportDraft): void {
-  const lines = linesOfParts([{ kind: 'text', line: draft.line, nodes: [...draft.prep, ...draft.notes] }]);
+function compareText(
+  { duration, presenters }: Item,
+  lines: readonly OutlineLine[],
+  source: ItemSource,
+  report: ReportDraft,
+): void {
   for (const { line, text } of lines.slice(0, 3)) {
-    if (!duration && ONLY_LENGTH.test(text))
+    if (
+      !duration &&
+      (ONLY_LENGTH.test(text) ||
+        (text === lines[0]?.text && text.split(' ').length < 6 && LENGTH.test(text) && !source.isMinutes))
+    )
       report.find('duration', line, text, { key: 'import.finding.lengthInText' });
   }
-  // Further down, a speaker or a lead may be another event's.
-  const named = lines.find(({ text }, i) => PRESENTER.test(text) && (i < 3 || /^present/i.test(text)));
+  const named = lines.find(({ text, depth }, i) => {
+    const [, label = '', value = text] = LABELLED.exec(text) ?? [];
+    // Further down, a speaker or a lead may be another event's.
+    if (LEADS.test(label)) return (i < 3 || /^present/i.test(label)) && /^[\p{Lu}@]/u.test(value);
+    if (i > (label ? 1 : 0) || OTHER_DUTY.test(label) || source.isPerson(label) || value.length > 80)
+      return false;
+    const isName = (name: string): boolean => source.isPerson(name) || (label !== '' && isSignature(name));
+    // The first of several names is an entry of a list.
+    const isAlone = label !== '' ? !LABELLED.test(lines[i + 1]?.text ?? '') || i === 0 : depth === 0;
+    return isAlone && onlyNames(value.replace(/^[([](.*)[)\]]$/, '$1')).every(isName);
+  });
   if (named && presenters.length === 0)
-    report.find('structure', named.line, named.text, { key: 'import.finding.nameInText' });
+    report.find('presenter', named.line, named.text, { key: 'import.finding.nameInText' });
   const timed = (duration ? [] : lines).filter(
     ({ text }) => isPlanned(text) && (!source.isMinutes || readAgendaLine(text).duration !== ''),
   );

@@ -1,6 +1,6 @@
 // Finds what a source labels as action items or decisions, and the result holds only as text.
 
-import type { MeetingRecord, RecordItem } from '../../domain/meeting.ts';
+import type { MeetingRecord } from '../../domain/meeting.ts';
 import { collectRegisters, linesIn, plainText } from '../../domain/registers/registers.ts';
 import { markerOf, NO_OUTCOME } from '../../grammar/markers.ts';
 import type { MessageKey } from '../../i18n/message.ts';
@@ -11,16 +11,28 @@ import { zoneOf } from '../recognise/vocabulary.ts';
 import { contains } from '../tree/html-text.ts';
 import { nodesOfPart } from '../tree/line-ids.ts';
 import { isQuestion, type ReportDraft, type WrittenLine } from './fidelity-report.ts';
-import { linesOfParts } from './written-lines.ts';
+import { linesOfParts, wordsOf } from './written-lines.ts';
 
+/** A short label that has one of these words. */
 const LABELS: readonly (readonly [MessageKey, RegExp])[] = [
   [
     'import.finding.unreadActions',
-    /^(?:\S+ ){0,2}(?:action (?:items?|points?)|actions|to.?dos?|(?:job|task|action) ?list|homework|assignments|aufgaben|taches|tareas)(?: (?:for|by|fur|pour|para|and|&) .*| arising)?$/,
+    /^(?:\S+ ){0,2}(?:action(?:s| ?items?| points?)?|a[ip]s?|to.?dos?|tasks?|(?:job|task|action) ?list|next steps?|follow.?ups?|homework|assignments|aufgaben?|a faire|taches?|tareas?|acciones)(?: ?#?\d+| (?:for|by|fur|pour|para|and|&) .*| arising)?$/,
   ],
   [
     'import.finding.unreadDecisions',
-    /^(?:\S+ )?(?:decisions?|resolutions|resolved|votes?|voting|beschluss(?:e)?|abstimmung(?:en)?|(?:abstimmungs)ergebnis|votacion(?:es)?|acuerd(?:os?|an))(?: (?:made|taken|reached|results?))?$/,
+    /^(?:\S+ )?(?:decisions?|decided|resolutions?|resolved|agreed|agreements?|consensus|conclusions?|motions?|approved|votes?|voting|beschluss(?:e)?|entscheidung(?:en)?|antrag|abstimmung(?:en)?|(?:abstimmungs)ergebnis|votacion(?:es)?|acuerd(?:os?|an))(?: (?:made|taken|reached|results?|passed|carried)| ?#?[\d/-]+)?$/,
+  ],
+];
+/** A marker anywhere in a line: in capitals, in brackets, after "#" or "@", or with a colon. */
+const MARKERS: readonly (readonly [MessageKey, RegExp])[] = [
+  [
+    'import.finding.unreadAction',
+    /\b(?:ACTION|TO-?DO)\b(?! ITEMS)|[[(#@](?:[Aa]ction|[Tt]o-?[Dd]o|AI(?=[\]:])|AP\b)(?!\w)|[^\p{L}\s] ?(?:Action(?: [Ii]tem)?|To-?[Dd]o|AI) ?:|^\[[ xX]?\] /u,
+  ],
+  [
+    'import.finding.unreadDecision',
+    /\b(?:RESOLVED|RESOLUTION|DECISION|DECIDED|AGREED|MOTION|CARRIED|BESCHLUSS)\b|[[(#](?:[Dd]ecision|[Aa]greed)\b|[^\p{L}\s] ?(?:Decision|Resolution|Resolved|Beschluss) ?:/u,
   ],
 ];
 /** A review of earlier action items makes no new ones. */
@@ -28,9 +40,12 @@ const EARLIER = /\b(?:review\w*|previous|last|past|old|prior|open|outstanding|pe
 /** "For: 7", "Contre : 0" */
 const TALLY = /^(?:for|in favou?r|ayes?|yes|yeas?|ja|dafur|pour|a favor)(?:[ -]\p{L}+)? ?: ?\d{1,4}\b/u;
 const OFFICE = /^(?:chair\w*|clerk|secretary|treasurer|president)$/;
+const VOTED =
+  /\b(?:vot|motion|moved|second|carri|unanim|favou?r|resolv|consensus|einstimm|mehrheit|beschl|angenomm|adopt|aprob|acuerd|acord)/;
+/** A sentence that tells what the meeting itself settled. */
+const JOINTLY =
+  /^(?:\S+ ){0,5}(?:we|all|everyone|it was|was|were|board|council|committee|members|group|team|cllrs|councillors) (?:ha(?:s|ve|d) |then |also |all |\w+ly ){0,2}(?:agree|decide|approve|accept|elect|appoint|ratif)|^(?:agreed|decided|approved|conclusion)/;
 const MOST_FINDINGS = 50;
-
-const wordsOf = (text: string): string[] => fold(text).match(/[\p{L}\d]+/gu) ?? [];
 
 function keyFor(label: string): MessageKey | undefined {
   const words = labelKey(label);
@@ -54,8 +69,9 @@ const saysSomething = (text: string | null | undefined): boolean =>
 
 /** `source` gives the findings their lines. */
 export function compareOutcomes(
-  items: readonly RecordItem[],
+  { days, logistics }: MeetingRecord,
   source: readonly WrittenLine[],
+  isMinutes: boolean,
   report: Pick<ReportDraft, 'find' | 'finish'>,
 ): void {
   const { findings } = report.finish();
@@ -64,26 +80,38 @@ export function compareOutcomes(
   const starts = (at: number, text: string): boolean => source[at]?.text.includes(text.slice(0, 40)) === true;
   // A label returns in every item, so its line is told by the one below it.
   const find = (key: MessageKey, text: string, below?: string | null): void => {
-    if (count++ >= MOST_FINDINGS) return;
+    // An agenda announces decisions, and reviews action items.
+    if ((!isMinutes && key !== 'import.finding.unreadAction') || count++ >= MOST_FINDINGS) return;
     const places = source.flatMap((_, i) => (i >= from && starts(i, text) ? i : []));
     const at = places.find((i) => below && starts(i + 1, below.slice(0, 12))) ?? places[0] ?? -1;
     const line = source[at]?.line ?? null;
     from = Math.max(from, at + 1);
     if (line === null || !said.has(line)) report.find('action', line, text, { key });
   };
-  for (const { title, prep, minutes } of items) {
-    const lines = flatten([...prep.content, ...minutes.content]);
+  const texts = days.flatMap(({ blocks }) =>
+    blocks.flatMap((block) =>
+      block.items.map(({ title, prep, minutes }) => ({
+        titles: [title, block.title],
+        lines: flatten([...prep.content, ...minutes.content]),
+      })),
+    ),
+  );
+  const details = logistics.flatMap(({ value, details }) => [value, ...details.split('\n')]);
+  for (const { titles, lines } of [{ titles: [], lines: details }, ...texts]) {
     const hasOutcomes = lines.includes(null);
+    const title = titles.find(keyFor) ?? '';
     const titled = !hasOutcomes && lines.some(saysSomething) && keyFor(title);
     if (titled) find(titled, title, lines[0]);
     lines.forEach((text, i) => {
       if (text === null) return;
-      const [, label = '', beside = ''] = /^([^:]{2,60})(?:: ?(.*))?$/.exec(text) ?? [];
+      const [, label = '', beside = ''] = /^([^:]{2,60}?)(?:(?::| [–—>-]+ ) ?(.*))?$/.exec(text) ?? [];
       const next = lines[i + 1];
       const isFilled = beside ? saysSomething(beside) : saysSomething(next) && !zoneOf(next ?? '');
       const key = isFilled && keyFor(label);
+      const marked = text.split(' ').length > 3 && MARKERS.find(([, marker]) => marker.test(text))?.[0];
       // A decision's vote is written beside it.
-      if (key && !(hasOutcomes && /vot|stimm/i.test(label))) find(key, text, next);
+      if (key && !(hasOutcomes && /vot|stimm|antrag|motion|approv/i.test(label))) find(key, text, next);
+      else if (marked && !(hasOutcomes && /MOTION|CARRIED/.test(text))) find(marked, text);
       else if (!hasOutcomes && TALLY.test(fold(text.slice(0, 60))))
         find('import.finding.unreadDecision', text);
     });
@@ -92,7 +120,8 @@ export function compareOutcomes(
 
 /**
  * Prose that sounds like a task is only told where the author marks action items, and did not mark this one, or where it names
- * none of the people who are listed.
+ * none of the people who are listed. The same goes for prose that sounds like a decision, unless it tells of a vote, or of what
+ * the meeting settled in minutes that mark no decisions.
  */
 export function softenProse(record: MeetingRecord, { page, parts }: PlacedPage, report: ReportDraft): void {
   // What the user marks in the review leaves the other lines open.
@@ -105,7 +134,16 @@ export function softenProse(record: MeetingRecord, { page, parts }: PlacedPage, 
       page.parts.flatMap(nodesOfPart).some((node) => contains(node, ({ tag }) => tag === 'input')));
   const names = new Set(record.people.flatMap(({ name }) => wordsOf(name)));
   const isListed = record.people.filter(({ kind }) => kind === 'attendee').length > 1;
+  const hasDecisions = linesOfParts(page.parts).some(({ text }) => markerOf(text)?.kind === 'decision');
+  const labelled = (text: string): boolean => MARKERS.some(([, marker]) => marker.test(text));
   report.soften(({ reason, text }) => {
+    if (reason.key === 'import.finding.unreadDecision')
+      return (
+        text.split(' ').length > 4 &&
+        !labelled(text) &&
+        !VOTED.test(fold(text)) &&
+        (hasDecisions || !JOINTLY.test(fold(text)))
+      );
     const words = reason.key === 'import.finding.unreadAction' ? wordsOf(text) : [];
     if (words.length < 4 || /\b(?:action|to-?do)/i.test(text)) return false;
     return hasMarked || (isListed && !words.some((word) => names.has(word) || OFFICE.test(word)));

@@ -1,109 +1,184 @@
-// Compares the outline of a source with the agenda of the result: a list that is called the agenda, and items that are no topics.
+// Asks of each agenda item whether the source vouches for it: by its own agenda, by a number or by a time. An item that nothing
+// vouches for passes only if it looks like a topic and like its siblings. And each entry of the source's agenda must be an item.
 
 import { findDates, withoutDates } from '../../grammar/dates.ts';
-import type { ItemDraft } from '../recognise/agenda/agenda-draft.ts';
-import { topicKey } from '../recognise/agenda/item-line.ts';
+import { isFullName } from '../../grammar/names.ts';
+import type { MessageKey } from '../../i18n/message.ts';
+import type { BlockDraft, ItemDraft } from '../recognise/agenda/agenda-draft.ts';
 import { OTHER_MEETING } from '../recognise/dates/date-candidates.ts';
-import { fold, labelKey } from '../recognise/label-key.ts';
-import { namesMeeting } from '../recognise/outline/find-title.ts';
+import { fold } from '../recognise/label-key.ts';
 import type { PlacedPage } from '../recognise/placed-part.ts';
-import { contains, textOf } from '../tree/html-text.ts';
-import { linesWithin } from '../tree/lines.ts';
-import type { PagePart } from '../tree/page.ts';
-import { listEntries, numberedLines } from '../tree/sections.ts';
-import type { ReportDraft } from './fidelity-report.ts';
+import { contains } from '../tree/html-text.ts';
+import { type ItemSource, linesOfItem } from './compare-items.ts';
+import { isQuestion, type ReportDraft } from './fidelity-report.ts';
+import { isCorrected, type OutlineLine, wordsOf } from './written-lines.ts';
+
+const MOST_ITEMS = 200;
+const anyOf = (words: string): RegExp => new RegExp(`^(?:${words.replaceAll(' ', '|')})$`);
 
 const AGENDA = /\b(?:agenda|tagesordnung\w*|ordre du jour|orden del dia)\b(?!\+)/;
-/** An item that deals with the agenda. */
+/** An item that deals with the agenda, or the agenda of another day. */
 const ABOUT_AGENDA =
   /review|bash|consent|future|addition|change|amend|accept|agree|genehmig|feststell|aproba/;
-/** How many blocks may stand between a label and its list. */
-const REACH = 4;
-
-/** Reports a list that is introduced as the agenda, unless one such list has given items. */
-export function findUnreadAgenda(
-  { page, titleLine }: PlacedPage,
-  items: readonly ItemDraft[],
-  report: ReportDraft,
-): void {
-  const lists = page.parts.slice(0, 200).flatMap((part, i, parts) => {
-    const label = part.kind === 'table' ? undefined : numberedLines(part).at(-1);
-    if (!label || label.listed || label.text.length > 120) return [];
-    const words = fold(label.text);
-    const isLabel = part.kind === 'heading' ? part.line !== titleLine || part.level > 2 : /:$/.test(words);
-    if (!isLabel || !AGENDA.test(words) || ABOUT_AGENDA.test(words) || OTHER_MEETING.test(words)) return [];
-    const end = parts.findIndex((one, at) => at > i && one.kind === 'heading');
-    const below = parts.slice(i + 1, end < 0 ? undefined : end);
-    const entries = below.map((one) => (one.kind === 'text' ? listEntries([one]) : []));
-    return [{ ...label, below, entries: entries.slice(0, REACH).flat().length > 0 ? entries.flat() : [] }];
-  });
-  const titles = new Set(items.map(({ title }) => topicKey(title)));
-  const starts = new Set(items.map(({ line }) => line));
-  const isRead = ({ line, below, entries }: (typeof lists)[number]): boolean =>
-    entries.some((entry) => titles.has(topicKey(entry))) ||
-    below.flatMap(numberedLines).some((one) => one.line !== line && starts.has(one.line));
-  const unread = lists.some(isRead) ? undefined : lists.find(({ entries }) => entries.length > 1);
-  if (unread) report.find('structure', unread.line, unread.text, { key: 'import.finding.unreadAgenda' });
-}
-
-/** Headings about the page, the call or the group, and not about this meeting's business. */
-const ABOUT_PAGE = new RegExp(
-  `^(?:${[
-    '(?:\\S+ )?(?:links|resources|references|recordings?|transcripts?|footnotes|materials|reading)',
-    '(?:(?:meeting|call|zoom|dial.?in|joining|connection|general|contact) )+(?:info\\w*|details|instructions)',
-    '(?:time|date|when|where|location|place|venue|ort|zeit|datum|lieu|lugar|fecha|hora)(?:\\W+(?:and|und|et|y)?\\W*(?:time|date|when|where|location|place|venue|ort|zeit|datum|lieu|heure|lugar|fecha|hora))+',
-    '(?:how to|joining) (?:join|attend|participate|the meeting|the call).*|about(?: us| this \\w+)?|contact(?: us)?|see also|licen[sc]e',
-    'code of conduct|anti-?trust (?:policy|notice|statement).*|table of contents|navigation|search|share this|leave a (?:reply|comment)|related (?:posts|pages)',
-  ].join('|')})$`,
+/** A title that consists of these and of `FILLER` is about the call or the page, and not about the meeting's business. */
+const DETAIL = anyOf(
+  'links? resources references? recordings? transcripts? footnotes materials? reading logistics details info\\w* instructions ' +
+    'dial\\w* zoom webex join\\w* regist\\w+ location venue place times? dates? when where attend\\w+ participa\\w+ present ' +
+    'absent regrets chairs? scribes? (?:note)?takers? facilitators? moderators? contents conduct antitrust licen[sc]e copyright ' +
+    'guidelines etiquette disclaimer template chat queue about contact navigation search legend appendix attachments? ' +
+    'signatures? roles? quorum ort zeit datum anwesen\\w+ teiln\\w+ unterschrift\\w* lieu heure liens lugar fecha hora enlaces',
 );
-const MONTH_AND_YEAR = /^\p{L}{3,10} (?:19|20)\d\d$/u;
-const MONTH =
-  /^(?:jan|f[eé][bv]|m[aä]r|a[pbv]r|ma[iy]|ju[nli]|aug|ao[uû]|ago|sep|o[ck]t|nov|d[eéi][czs]|ene)/i;
+/** A title that consists of these and of `FILLER` only groups the topics. */
+const WRAPPER = anyOf(
+  'agenda topics? items? notes? minutes discussions? summary overview log protokoll themen tops tagesordnung ordre sujets orden temas acta',
+);
+/** With one of these, even a numbered title may only group the topics: "3. Other topics". */
+const GROUPS = anyOf('topics items discussions themen sujets temas');
+const FILLER = anyOf(
+  'the an? of and or to for in on at by our this us how s meetings? calls? video audio conference useful important quick ' +
+    'related general main new raw full detailed today code policy notice statement list table remote online page ' +
+    'group und der die de du des del la le el et y jour dia sitzung reunion \\d+',
+);
+const GATHERING = /meeting|minutes|agenda|\bcall\b|telecon|sitzung|versammlung|protokoll|reunion|assembl/;
+/** Most meetings have these without listing them. */
+const USUAL =
+  /next|upcoming|adjourn|clos|other business|\baob\b|action|announce|welcome|to order|nachste|sonstig|divers|prochain|proxim/;
+const NUMBERED =
+  /^\W*(?:(?:top|item|topic|point|punto) ?#?\d|\d{1,3}(?:[./]\d+)*[.):]? |(?:[ivx]+|[a-z])[.)] )/i;
 
-function isLinks({ notes, prep }: ItemDraft): boolean {
-  const lines = linesWithin([...prep, ...notes], 0).filter(({ nodes }) => textOf(nodes) !== '');
-  const linked = lines.filter(
-    ({ nodes }) =>
-      textOf(nodes).length < 200 &&
-      (/https?:/.test(textOf(nodes)) || nodes.some((node) => contains(node, ({ tag }) => tag === 'a'))),
-  );
-  return lines.length > 2 && linked.length * 4 >= lines.length * 3;
+/** Whether most of the shorter title's words begin like words of the other. */
+function isAlike(one: string, other: string): boolean {
+  const [few = [], many = []] = [one, other]
+    .map((title) =>
+      wordsOf(title.slice(0, 200)).flatMap((word) => (FILLER.test(word) ? [] : word.slice(0, 5))),
+    )
+    .sort((a, b) => a.length - b.length);
+  return few.filter((word) => many.includes(word)).length * 3 >= Math.max(few.length * 2, 1) || one === other;
 }
 
-/** Reports the items whose heading names a detail of the meeting, or opens the links at either end of a page. */
-export function findFalseItems(
-  parts: readonly PagePart[],
-  items: readonly ItemDraft[],
+/** The outermost of the subheadings below a line, or else of the list entries. */
+function childrenOf(lines: readonly OutlineLine[], at: number, takesHeadings: boolean): OutlineLine[] {
+  const { level = 0, depth = 0 } = lines[at] ?? {};
+  const next = lines.slice(at + 1, at + 1000);
+  const ends = (one: OutlineLine): boolean =>
+    one.level > 0 ? !takesHeadings || one.level <= (level || 9) : depth > 0 && one.depth <= depth;
+  const below = next.slice(0, next.some(ends) ? next.findIndex(ends) : undefined);
+  const top = Math.min(...below.map((one) => one.level || 9));
+  if (top < 9) return below.filter((one) => one.level === top);
+  const entries = below.filter((one) => one.depth === depth + 1 && one.listed);
+  const numbered = below.filter((one) => one.depth === depth && NUMBERED.test(one.text));
+  const ordered = entries.filter(({ label }) => label);
+  return [numbered, ordered].find(({ length }) => length > 1) ?? entries;
+}
+
+const isLink = ({ text, nodes }: OutlineLine): boolean =>
+  text.length < 200 &&
+  (/https?:/.test(text) || nodes.some((node) => contains(node, ({ tag }) => tag === 'a')));
+
+export function compareOutline(
+  blocks: readonly BlockDraft[],
+  lines: readonly OutlineLine[],
+  { title: ownTitle, titleLine }: PlacedPage,
+  { isSettled, isPerson }: ItemSource,
   report: ReportDraft,
 ): void {
-  const headings = new Set(parts.flatMap((part) => (part.kind === 'heading' ? part.line : [])));
-  const said = new Set(
-    report.finish().findings.flatMap(({ reason, line }) => (/oddTopic|outside/.test(reason.key) ? line : [])),
-  );
-  const numbered = new Set(
-    parts.flatMap((part) => ('text' in part && /^\d+[.)]/.test(part.text) ? part.line : [])),
-  );
-  const open = items.filter(({ line }) => headings.has(line) && !numbered.has(line) && !said.has(line));
-  const [links, more] = items.slice(0, 200).filter(isLinks);
-  for (const item of open) {
-    if (item.duration !== '' || item.start !== null || item.presenters.length > 0) continue;
-    const title = item.title.slice(0, 200);
-    const isDate =
-      (findDates(title).length > 0 &&
-        !/\p{L}{4}/u.test(withoutDates(title).replace(/\p{L}+(?:day|tag)\b/u, ''))) ||
-      (MONTH_AND_YEAR.test(title) && MONTH.test(title));
-    const isMargin = item === links && !more && (item === items[0] || item === items.at(-1));
-    const isSubtitle =
-      item === items[0] &&
-      namesMeeting(title) &&
-      findDates(title).some(({ year }) => year) &&
-      !/^minutes/i.test(title);
-    if (
-      isDate ||
-      ((isMargin || isSubtitle) && !OTHER_MEETING.test(title)) ||
-      /^https?:\S+$/.test(title) ||
-      ABOUT_PAGE.test(labelKey(title))
+  const asked = report
+    .finish()
+    .findings.filter((one) => isQuestion(one) && /Topic|Agenda/.test(one.reason.key));
+  const said = new Set(asked.map(({ text }) => text));
+  const find = (key: MessageKey, line: number, text: string): void => {
+    if (!said.has(text)) report.find('structure', line, text, { key });
+    said.add(text);
+  };
+  const byLine = Map.groupBy(lines.keys(), (at) => lines[at]?.line);
+  const items = blocks
+    .flatMap((block) => block.items)
+    .slice(0, MOST_ITEMS)
+    .map((item) => {
+      const places = byLine.get(item.line) ?? [];
+      const at = places.find((i) => lines[i]?.text.includes(item.title.slice(0, 20))) ?? places[0] ?? -1;
+      const { label, text = '' } = lines[at] ?? {};
+      const isTimed = item.duration !== '' || item.start !== null;
+      return {
+        ...item,
+        at,
+        isCounted: isTimed || !!label || !!item.cell || [text, item.title].some((one) => NUMBERED.test(one)),
+      };
+    });
+  const titles = [...items, ...blocks.slice(0, MOST_ITEMS)].map(({ title }) => title).filter(Boolean);
+  const starts = new Set(items.map(({ at }) => lines[at]));
+  const isItem = (one: OutlineLine): boolean =>
+    starts.has(one) || isCorrected(one) || titles.some((title) => isAlike(title, one.text));
+
+  const lists = lines.slice(0, 400).flatMap((label, at) => {
+    const words = fold(label.text.slice(0, 200));
+    const isLabel = label.level
+      ? label.line !== titleLine || label.level > 2
+      : label.depth === 0 && (words.endsWith(':') || wordsOf(words).length < 4);
+    if (!isLabel || !AGENDA.test(words) || ABOUT_AGENDA.test(words) || OTHER_MEETING.test(words)) return [];
+    const entries = childrenOf(lines, at, false).slice(0, MOST_ITEMS);
+    return entries.length > 1 ? { label, entries } : [];
+  });
+  const agenda = lists.find(({ entries }) => entries.filter(isItem).length * 2 >= entries.length);
+  const entries = agenda?.entries ?? [];
+  // Above a timetable, a list holds remarks on it.
+  if (!agenda && lists[0] && !items.some(({ cell, duration, start }) => cell && (duration || start !== null)))
+    find('import.finding.unreadAgenda', lists[0].label.line, lists[0].label.text);
+  for (const { line, text } of entries.filter(
+    (one) => !isItem(one) && !/^(?:[^:]{1,30}: )?https?:\S+$/.test(one.text),
+  ))
+    find('import.finding.unreadTopic', line, text);
+
+  const counted = items.filter(({ isCounted }) => isCounted).length;
+  for (const item of items) {
+    const { title, line, at } = item;
+    const own = lines[at];
+    if (!own || isSettled?.(item) || item.kind !== 'topic' || item.presenters.length > 0) continue;
+    const words = wordsOf(title).filter((word) => !FILLER.test(word));
+    const children = childrenOf(lines, at, true);
+    const isVouched = item.isCounted || entries.includes(own);
+    const isGeneric = words.length > 0 && words.every((word) => WRAPPER.test(word)) && !/\d/.test(title);
+    const isWrapper = isVouched
+      ? words.length < 4 && GROUPS.test(words.at(-1) ?? '') && !USUAL.test(fold(title))
+      : !agenda &&
+        (isGeneric ||
+          items.length === 1 ||
+          (words.length < 5 && words.some((word) => GROUPS.test(word)) && !USUAL.test(fold(title))));
+    const isEdge = item === items[0] || item === items.at(-1);
+    if (isWrapper && children.length > 1 && !children.some(isCorrected))
+      for (const child of children.slice(0, 20)) find('import.finding.unreadTopic', child.line, child.text);
+    else if (isVouched || USUAL.test(fold(title))) continue;
+    else if (isDetail(item, words, isEdge) || (words.length > 2 && title === ownTitle))
+      find('import.finding.notATopic', line, title);
+    else if (agenda) find('import.finding.outsideAgenda', line, title);
+    else if (counted > 1 && counted * 2 >= items.length) find('import.finding.unnumberedTopic', line, title);
+    else if (
+      (isGeneric && own.level > 0) ||
+      (isEdge &&
+        own.level > 0 &&
+        items.length > 2 &&
+        items.every((one) => one === item || lines[one.at]?.level !== own.level)) ||
+      (isFullName(title) && isPerson(title)) ||
+      (own.level === 0 && /^(?:\S+ ){5,}\S*\p{Ll}[.!]$/u.test(title.slice(0, 300)))
     )
-      report.find('structure', item.line, item.title, { key: 'import.finding.notATopic' });
+      find('import.finding.oddTopic', line, title);
   }
+}
+
+/** A detail of the call, a date, a subtitle, or the links at either end of a page. */
+function isDetail(item: ItemDraft, words: readonly string[], isEdge: boolean): boolean {
+  const title = item.title.slice(0, 200);
+  if (OTHER_MEETING.test(title)) return false;
+  const label = wordsOf(title.split(': ', 1)[0] ?? '').filter((word) => !FILLER.test(word));
+  const isKnown = (word: string): boolean => DETAIL.test(word) || WRAPPER.test(word);
+  const text = linesOfItem(item).filter((one) => one.text !== '');
+  const isDated = findDates(title).length > 0 || findDates(`1 ${title}`)[0]?.length === title.length + 2;
+  const beside = findDates(title).length > 0 ? withoutDates(title).replace(/\p{L}+(?:day|tag)\b/u, '') : '';
+  return (
+    (label.some((word) => DETAIL.test(word)) && label.every(isKnown)) ||
+    (words.length === 0 && /https?:/.test(title)) ||
+    (isDated &&
+      (!/\p{L}{4}/u.test(beside) || (/\d{4}/.test(title) && GATHERING.test(fold(beside)) && isEdge))) ||
+    (isEdge && text.length > 2 && text.filter(isLink).length * 4 >= text.length * 3 && item.prep.length === 0)
+  );
 }

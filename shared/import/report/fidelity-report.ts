@@ -19,6 +19,10 @@ export type FindingKind =
   /** Text that was not understood where it stood, and is kept in the meeting's details. */
   | 'unplaced'
   | 'time'
+  /** A time at which the meeting may start. It is the suggestion, if the half of the day is plain. */
+  | 'start'
+  /** Names in or below an item's title. Those of a title are the suggestion. */
+  | 'presenter'
   /** An item without a start, or without a length because its neighbour has no start. */
   | 'untimed'
   | 'duration'

@@ -1,19 +1,44 @@
 // The lines of a source, for comparing the result with. Text is taken from the file itself, so that a fault of its reader shows.
 
+import { fold } from '../recognise/label-key.ts';
 import { firstLine } from '../tree/first-line.ts';
+import { contains } from '../tree/html-text.ts';
 import { linesWithin, type NodeLine } from '../tree/lines.ts';
 import type { PagePart } from '../tree/page.ts';
 import { numberedLines } from '../tree/sections.ts';
 import type { WrittenLine } from './fidelity-report.ts';
 
-/** Each line and cell, and each entry of a list at any depth. */
-export function linesOfParts(parts: readonly PagePart[]): (WrittenLine & { readonly line: number })[] {
-  const unfold = ({ nodes, line, label }: NodeLine): ReturnType<typeof linesOfParts> => {
-    const { first, rest } = firstLine(nodes);
-    return [{ line, label, text: first.text }, ...linesWithin(rest, line).flatMap(unfold)];
-  };
-  return parts.flatMap(numberedLines).flatMap(unfold);
+/** A line as its author laid it out, whatever the readers made of it. */
+export interface OutlineLine extends WrittenLine {
+  readonly line: number;
+  /** A heading's level, and otherwise 0. */
+  readonly level: number;
+  /** How many lists it is in. */
+  readonly depth: number;
+  /** It opens an entry of a list. */
+  readonly listed: boolean;
+  readonly nodes: NodeLine['nodes'];
+  readonly part: PagePart;
 }
+
+/** Each line and cell, and each entry of a list at any depth. */
+export function linesOfParts(parts: readonly PagePart[]): OutlineLine[] {
+  const unfold = (part: PagePart, { nodes, line, label, listed }: NodeLine, above: number): OutlineLine[] => {
+    const { first, rest } = firstLine(nodes);
+    const [level, depth] = [part.kind === 'heading' ? part.level : 0, above + Number(listed)];
+    const below = linesWithin(rest, line).flatMap((one) => unfold(part, one, depth));
+    return [{ ...first, line, label, level, depth, listed, part }, ...below];
+  };
+  return parts.flatMap((part) => numberedLines(part).flatMap((one) => unfold(part, one, 0)));
+}
+
+/** Whether the user has said what the line is. */
+export const isCorrected = ({ part, nodes }: OutlineLine): boolean =>
+  !!part.corrected || nodes.some((node) => contains(node, ({ corrected }) => !!corrected));
+
+/** A text's words in lower case, without accents and addresses. */
+export const wordsOf = (text: string): string[] =>
+  fold(text.slice(0, 1000).replace(/https?:\S+/g, '')).match(/[\p{L}\d]+/gu) ?? [];
 
 const FRONT_MATTER = /^(---|\+\+\+)[ \t]*\n(?:.*\n){0,1000}?(?:\1|\.\.\.)/;
 /** The names of its fields, and the midnight of a date that is written as a timestamp. */

@@ -25,6 +25,7 @@ test.each([
   [`${PLAN}1. Songs\n2. Tour\n3. Songs`, ['Songs', 'Tour', 'Songs']],
   [`${HEAD}## Recording\n\n[Listen](https://example.org/a)\n\n${TOPICS}`, ['Robes', 'Tour']],
   [`${TITLE}## Time and place\n\n3 March 2026, 19:00\n\n${TOPICS}`, ['Robes', 'Tour']],
+  [`${PLAN}## Call instructions\n\nMute yourself.\n\n${TOPICS}`, ['Robes', 'Tour']],
   ['## Tentative agenda\n\n- Robes\n- Tour', ['Robes', 'Tour']],
   [
     '# Choir\n\nDo come on\n\n**12 May 2026, 19:00**\n\n**https://example.org/a**\n\nThe agenda is as follows:\n\n1. Robes\n2. Tour',
@@ -68,7 +69,7 @@ test.each([
 
 test.each([
   [`${HEAD + TOPICS}## Stay in touch\n\n${LINKS}`, 'notATopic: Stay in touch'],
-  [`${PLAN}## Call instructions\n\nMute yourself.\n\n${TOPICS}`, 'notATopic: Call instructions'],
+  [`${PLAN}## Call etiquette\n\nMute yourself.\n\n${TOPICS}`, 'notATopic: Call etiquette'],
   [`${HEAD}## April 2026\n\nA post.\n\n${TOPICS}`, 'notATopic: April 2026'],
   [`${HEAD}## Agenda and talk\n\n- Songs\n- Bus\n\n${TOPICS}`, 'unreadAgenda: Agenda and talk'],
   [`${HEAD}## Agenda\n\n- Robes\n- Tour\n\n## Our sponsors\n\nA bakery.`, 'outsideAgenda: Our sponsors'],

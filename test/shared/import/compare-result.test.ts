@@ -34,7 +34,7 @@ test.each([
   ['## Agenda\n\n- Robes\n- Tour, starting 19:30 sharp', 'timeInTitle: Tour, starting 19:30 sharp'],
   ['## Agenda\n\n- Robes (5m, Ida)\n- Tour (5m)', 'nameInTitle: Robes (Ida)'],
   ['## Robes\n\n*10 minutes*\n\n## Tour', 'lengthInText: 10 minutes'],
-  ['## Robes\n\nPresenter: Ida Voss\n\n## Tour', 'nameInText: Presenter: Ida Voss'],
+  ['## Robes\n\nLead: Ida Voss\n\n## Tour', 'nameInText: Lead: Ida Voss'],
   ['## Parking\n\nUse the yard.\n\n## Agenda\n\n- Robes\n- Tour', 'outsideAgenda: Parking'],
   ['## Agenda\n\n- Robes\n- Tour\n\n## Parking\n\nUse the yard.', 'outsideAgenda: Parking'],
   ['We meet at 7pm sharp.\n\n## Robes\n\n## Tour', 'otherStart: We meet at 7pm sharp.'],

@@ -10,7 +10,7 @@ import { dashedLabel, isListed } from '../../../../shared/import/recognise/doubt
 import { zoneOf } from '../../../../shared/import/recognise/vocabulary.ts';
 import type { Finding } from '../../../../shared/import/report/fidelity-report.ts';
 
-export type SuggestedRole = 'action' | 'decision' | 'topic' | 'attendees' | 'absent' | 'text';
+export type SuggestedRole = 'action' | 'decision' | 'topic' | 'attendees' | 'absent' | 'date' | 'text';
 export type Suggestion = Correction & { readonly role: SuggestedRole };
 
 /** A doubtful motion has none: what became of it stands in other lines than the quoted one. */
@@ -21,7 +21,11 @@ const ROLES: Partial<Record<MessageKey, SuggestedRole>> = {
   'import.finding.unreadTopic': 'topic',
   'import.finding.unreadNames': 'attendees',
   'import.finding.unreadAbsent': 'absent',
+  'import.finding.unreadDate': 'date',
   'import.finding.oddTopic': 'text',
+  'import.finding.notATopic': 'text',
+  'import.finding.unnumberedTopic': 'text',
+  'import.finding.outsideAgenda': 'text',
 };
 
 /** "This was approved" is a decision only with the sentence before it. */

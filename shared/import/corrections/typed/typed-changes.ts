@@ -83,7 +83,7 @@ function withRun(
   const { task, words, accepted } = run[0] ?? {};
   if (task) return withTask(before, lines, task, options.newId);
   if (words) return withWords(before, lines, words);
-  return accepted ? withSuggested(before, accepted) : withTyped(before, run, options);
+  return accepted ? withSuggested(before, accepted, options.newId) : withTyped(before, run, options);
 }
 
 /** The reader lists every typed name in each meeting of the file. */

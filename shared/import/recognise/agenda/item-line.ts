@@ -47,9 +47,9 @@ export function isPlanned(line: string): boolean {
   });
 }
 
-/** Equal for an entry of the agenda and its heading in the minutes, whatever number, time or presenter each adds. */
+/** Equal for an entry of the agenda and its heading in the minutes, whatever number, time, presenter or plural each adds. */
 export function topicKey(line: string): string {
   if (line.length > LONGEST_TITLE) return line;
   const { title } = readItemLine(line.replace(MINUTE_NUMBER, ''), { list: ANY_NUMBERING });
-  return titleKey(title.replace(/(?<=.) \([^()\d]*\)$/, '')) || line;
+  return titleKey(title.replace(/(?<=.) \([^()\d]*\)$/, '')).replace(/(?<=\p{L}{4})s$/u, '') || line;
 }

@@ -25,6 +25,7 @@ const HELD =
   /\b(?:held|met|meeting on|took place|convened|call(?:ed)? to order|meeting (?:was )?opened)\b|sitzung (?:vom|am)|\bfand am|\btenue\b|\bréunie?s?\b|celebrad[ao]/i;
 const OWN_DATE =
   /^(?:\w{3,6}day(?=, .{6,20}\d{4} [–—-] \d)|date|datum|fecha|(?:meeting )?minutes|protokoll|compte.rendu|acta)\b.{0,60}$/i;
+const DATE_LABEL = /^(?:(?:meeting )?date|when|datum|fecha) ?:/i;
 const GATHERING =
   /\b(?:meeting|call|tele?con\w*|agenda|minutes)\b|sitzung|treffen|versammlung|r[eé]uni[oó]n/i;
 const NEXT_HEADING = /^.{0,30}\b(?:next meeting|nächste[rs]? \S+|prochaine réunion|próxima reunión):?$/i;
@@ -77,13 +78,17 @@ function inHead({ page, resolve }: PlacedPage): Candidate[] {
   });
 }
 
-/** The only heading that names a meeting with its date, wherever it stands. */
+/** The only heading that names a meeting with its date, or line with the label "Date", wherever it stands. */
 function inHeading({ page, resolve }: PlacedPage): Candidate[] {
+  let isOther = false;
   const found = page.parts.flatMap((part): Candidate[] => {
-    if (part.kind !== 'heading' || part.corrected || part.text.length > 200) return [];
-    const { line, text } = part;
-    const date = GATHERING.test(text) && !OTHER_MEETING.test(text) && datesOf(text, resolve).first;
-    return date ? [{ date, line, text, doubt: 'import.finding.dateFromLine' }] : [];
+    if (part.kind === 'heading') isOther = OTHER_MEETING.test(part.text);
+    if (part.kind === 'table' || part.corrected || isOther) return [];
+    return numberedLines(part).flatMap(({ line, text }) => {
+      const isOwn = text.length <= 200 && (part.kind === 'heading' ? GATHERING : DATE_LABEL).test(text);
+      const date = isOwn && datesOf(text, resolve).first;
+      return date ? [{ date, line, text, doubt: 'import.finding.dateFromLine' }] : [];
+    });
   });
   return found.length === 1 ? found : [];
 }

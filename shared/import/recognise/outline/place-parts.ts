@@ -97,7 +97,10 @@ export function placeParts(parts: readonly PagePart[], report: ReportDraft, isOw
         header(body);
       else put(body, 'agenda', heading.text, accepts);
       if (role !== 'minutes') for (const entry of listEntries(body)) listed.add(topicKey(entry));
-      for (const child of children) visit(child, { zone: 'agenda', inBlock });
+      // A date above all other headings is the page's title, and facts may follow it.
+      const isTitle = role === 'day' && !isOwn && root.children.length === 1 && root.children[0] === section;
+      for (const child of children)
+        visit(child, { zone: isTitle && items === 0 ? 'other' : 'agenda', inBlock });
     };
     const isFact = (zone: Zone): boolean => zone !== 'moderators' && zone !== 'join' && zone !== 'slides';
     const zone = zoneOfSection(section, scope.zone);

@@ -7,6 +7,7 @@ import { isBlank, isElement, textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
 import { type BodyPart, bodyLines, listEntries, partText, type Section } from '../../tree/sections.ts';
 import { isPlanned, topicKey } from '../agenda/item-line.ts';
+import { hasOutcome } from '../agenda/split-notes.ts';
 import { zoneOfTable } from '../columns.ts';
 import { readDayLabel } from '../dates/day-label.ts';
 import { labelKey } from '../label-key.ts';
@@ -21,7 +22,10 @@ export function zoneOfSection(section: Section, around: Zone): Zone | null {
   const { heading, body } = section;
   const named = readDayLabel(heading.text) || isPlanned(heading.text) ? null : zoneOf(heading.text);
   if (around === 'next' && (named === 'date' || named === 'place')) return around;
-  if (named === null && around === 'other' && pointsElsewhere(section)) return 'logistics';
+  if ((named === null || (named === 'join' && around !== 'logistics')) && isAboutCall(section))
+    return 'logistics';
+  if ((named === null || named === 'minutes') && around === 'other' && pointsElsewhere(section))
+    return 'logistics';
   const inherits =
     around !== 'other' && around !== 'agenda' && body.length > 0 && readDayLabel(heading.text) === null;
   const zone =
@@ -30,7 +34,22 @@ export function zoneOfSection(section: Section, around: Zone): Zone | null {
 }
 
 const RECORDS =
-  /^(?:(?:meeting|useful|video|call) )?(?:transcripts?|recordings?|links|resources|references)$/;
+  /^(?:(?:meeting|useful|video|call) )?(?:transcripts?|recordings?|links|resources|references|minutes|notes)$/;
+
+const ABOUT_CALL =
+  /^(?:(?:meeting|call|conference|video|zoom|webex|dial.?in|call.?in|joining|connection) )+(?:info(?:rmation)?|details|instructions|links?|logistics)$|^(?:how to|joining) (?:join|attend|participate|the meeting|the call)\b|^anti-?trust (?:policy )?(?:notice|statement|reminder)$/;
+
+/** A short section such as "Dial-in details", which is no topic wherever it stands. */
+function isAboutCall({ heading, body, children }: Section): boolean {
+  return (
+    children.length === 0 &&
+    !/^\d/.test(heading.text) &&
+    ABOUT_CALL.test(labelKey(heading.text)) &&
+    body.every((part) => part.kind === 'text' && !hasOutcome(part.nodes)) &&
+    body.length > 0 &&
+    body.map(partText).join('').length < LONGEST_FACT * 3
+  );
+}
 
 /** A section such as "Recording" that has nothing but links. */
 function pointsElsewhere({ heading, body, children }: Section): boolean {

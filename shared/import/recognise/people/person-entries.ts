@@ -116,10 +116,12 @@ export function personEntries({ nodes: written, line, listed }: NodeLine): Perso
   const areLinks =
     nodes.filter((node) => isElement(node, 'a')).length > 1 && linked.rest.length + linked.notes.length === 0;
   const pieces = isGroup ? piecesOf(members, false) : areLinks ? linked.names : piecesOf(text, listed);
+  const addresses = new Map(nodes.flatMap(addressesOf));
   const entries = pieces
     .map((piece) => entryOf(piece, isMarked))
     .map((entry) => ({
       ...entry,
+      email: entry.email || (addresses.get(entry.name) ?? ''),
       isStruck:
         entry.name !== '' && entry.name.split(' ').every((word) => struck.split(/[\s,;@_]+/).includes(word)),
     }));
@@ -148,6 +150,13 @@ function namesSeveral(text: string): boolean {
 function inGroup(entries: readonly PersonEntry[], group: string): PersonEntry[] {
   if (entries.length === 0) return [unnamed(group)];
   return entries.map((entry) => ({ ...entry, remark: [group, entry.remark].filter(Boolean).join('; ') }));
+}
+
+/** The links to an email address, with their words. */
+function addressesOf(node: HtmlNode): [words: string, email: string][] {
+  if (node.type === 'text') return [];
+  const email = /^mailto:([^?\s]+@[^?\s]+)/i.exec(node.attrs.href ?? '')?.[1];
+  return email ? [[textOf([node]), email]] : node.children.flatMap(addressesOf);
 }
 
 function struckTexts(node: HtmlNode): string[] {
