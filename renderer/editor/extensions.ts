@@ -9,6 +9,7 @@ import { arrival } from './arrival.ts';
 import type { CaretSource } from './carets/caret-source.ts';
 import { Carets } from './carets/carets.ts';
 import styles from './editor.module.css';
+import { wordLetters } from './input/word-letters.ts';
 import { KeepLine } from './keep-line.ts';
 import { CaretKeys } from './keyboard/caret-keys.ts';
 import { Keys } from './keyboard/keys.ts';
@@ -105,6 +106,7 @@ export function buildExtensions(host: EditorHost): readonly AnyExtension[] {
     TicketLinks,
     Carets.configure({ source: host.carets }),
     KeepLine,
+    wordLetters(),
     lineAnnouncements(actions),
     Tidy.configure({ newId }),
     Gapcursor,

@@ -29,6 +29,8 @@ export interface ScrollAnchor {
   hold(holder: Holder): () => void;
   /** Makes up for what has moved since the last look. */
   settle(): void;
+  /** Settles only if the content has changed or was scrolled since the last look. */
+  catchUp(): void;
   /** Accepts what has moved: the user did it. */
   look(): void;
   /** Calls `listener` whenever the user has scrolled, until the result is called. */
@@ -54,6 +56,9 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
   let frame = 0;
 
   const look = (): void => {
+    if (frame) cancelAnimationFrame(frame);
+    frame = 0;
+    changes.takeRecords();
     scrolled = scroller.scrollTop;
     const { top, bottom } = scroller.getBoundingClientRect();
     const measure = [...holders].find((holder) => holder.hasFocus())?.top;
@@ -62,7 +67,6 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
     else seen = scrolled > 0 ? linesFrom(scroller, top).map((line) => ({ measure: line, top: line() })) : [];
   };
   const settle = (): void => {
-    cancelAnimationFrame(frame);
     const { scrollTop, scrollHeight, clientHeight } = scroller;
     // Content that shrinks pulls the scroll back to its new end.
     const end = scrollHeight - clientHeight;
@@ -85,9 +89,12 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
     if (Math.abs(byHand) >= 1) for (const listener of listeners) listener();
   };
   const soon = (): void => {
-    cancelAnimationFrame(frame);
-    frame = requestAnimationFrame(settle);
+    frame ||= requestAnimationFrame(settle);
   };
+  const catchUp = (): void => {
+    if (frame || scroller.scrollTop !== scrolled) settle();
+  };
+  const changes = new MutationObserver(soon);
   const resized = new ResizeObserver(settle);
   const observe = (): void => {
     resized.disconnect();
@@ -95,11 +102,12 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
   };
   observe();
   new MutationObserver(observe).observe(scroller, { childList: true });
-  new MutationObserver(soon).observe(scroller, { childList: true, characterData: true, subtree: true });
+  changes.observe(scroller, { childList: true, characterData: true, subtree: true });
   scroller.style.overflowAnchor = 'none';
   // What one does oneself may move the line; so what others moved is put right before.
-  for (const type of ['scroll', 'keydown', 'beforeinput', 'compositionstart', 'mousedown', 'focusin'])
+  for (const type of ['scroll', 'keydown', 'compositionstart', 'mousedown', 'focusin'])
     scroller.addEventListener(type, settle, { capture: true, passive: true });
+  scroller.addEventListener('beforeinput', catchUp, { capture: true, passive: true });
   scroller.addEventListener('focusout', soon);
   const hold = (holder: Holder): (() => void) => {
     holders.add(holder);
@@ -112,7 +120,7 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
-  return { scroller, hold, settle, look, onScrolled };
+  return { scroller, hold, settle, catchUp, look, onScrolled };
 }
 
 /** The first lines with words that reach below `edge`. */

@@ -1,6 +1,7 @@
 // The editor's toolbar: one stop of the Tab key, arrows within. Presses never take the caret out of the text.
 
 import type { Editor } from '@tiptap/core';
+import type { Transaction } from '@tiptap/pm/state';
 import {
   Bold,
   Diamond,
@@ -19,6 +20,8 @@ import { t } from '../../shared/i18n/translate.ts';
 import { cx } from '../ui/cx.ts';
 import { OverlayBoundary } from '../ui/error-boundaries.tsx';
 import { keyNames } from '../ui/keyboard/kbd.tsx';
+import { IN_WORD, isRemote } from './binding/sync-state.ts';
+import { isInline } from './binding/writer.ts';
 import { LinkField } from './links/link-field.tsx';
 import { ToolMenu } from './tool-menu.tsx';
 import styles from './toolbar.module.css';
@@ -114,6 +117,7 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
         .map((tool) => tool.id)
         .join(' '),
     '',
+    mayChangeStyles,
   ).split(' ');
 
   useEffect(() => {
@@ -187,4 +191,14 @@ export function Toolbar(props: { readonly editor: Editor | null; readonly label:
 /** The field for a link stands beside the caret, which may have been scrolled away. */
 function showCaret(editor: Editor): void {
   editor.commands.scrollIntoView();
+}
+
+/** Letters within a word do not, nor does a colleague's typing in other lines. */
+function mayChangeStyles(tr: Transaction): boolean {
+  if (tr.getMeta(IN_WORD)) return false;
+  if (!isRemote(tr) || !tr.selection.empty || !isInline(tr)) return true;
+  const { head, $head } = tr.selection;
+  return (
+    tr.before.resolve(Math.min(tr.mapping.invert().map(head), tr.before.content.size)).parent !== $head.parent
+  );
 }

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import type { Dispose } from '../../shared/base/disposer.ts';
 
-type Events = WindowEventMap & DocumentEventMap;
+type Events = WindowEventMap & DocumentEventMap & { readonly textInput: Event };
 type Handlers = { readonly [Type in keyof Events]?: (event: Events[Type]) => void };
 
 /** Adds a listener for each type of event, and returns what removes them all. */

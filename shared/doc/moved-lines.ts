@@ -18,7 +18,7 @@ import { cutStrays, cutsOf } from './cut-lines.ts';
 import { command } from './entity.ts';
 import { type LateLine, lateLines, lineStartsOf, sentencesWith } from './late-lines.ts';
 import { readMeeting } from './read-meeting.ts';
-import { readRows } from './rows.ts';
+import { hasConfidentialItem, readRows } from './rows.ts';
 import { entityOf, movedLinesOf, rootOf, runOf } from './schema.ts';
 import { itemText } from './texts.ts';
 import { unreadEdits } from './unread-edits.ts';
@@ -57,7 +57,7 @@ function wholeLateLines(text: SharedText, wereKept = false): readonly LateLine[]
 /** The stray lines of a public text that belong with a confidential item, by their index. */
 export function withheldLines(text: SharedText): ReadonlyMap<number, ItemId> {
   const { doc } = text;
-  const place = doc && text.length > 0 && placeOfText(text);
+  const place = doc && text.length > 0 && hasConfidentialItem(doc) && placeOfText(text);
   if (!doc || !place) return new Map();
   const strays = [
     ...wholeLateLines(text).map(({ line, item }) => [line, item] as const),

@@ -75,10 +75,7 @@ type Reader = (get: (field: string) => unknown, entity: Entity) => object;
 const EXTRAS: Partial<Record<EntityRoot, Reader>> = {
   days: (get) => ({ date: read.calendarDate(get('date')) }),
   blocks: () => ({ items: [] }),
-  items: (get, { doc }) => {
-    const isClosed = get('readers') === 'ticked' || (doc && metaOf(doc).get('kind') === 'closed');
-    return isClosed ? { slots: [], confidential: true } : { slots: [] };
-  },
+  items: (_, item) => ({ slots: [], confidential: isConfidential(item) }),
   comments: readComment,
   publications: (get, entity) => ({
     at: read.instant(get('at')) ?? (0 as Instant),
@@ -89,6 +86,21 @@ const EXTRAS: Partial<Record<EntityRoot, Reader>> = {
     ...readVersionFields(get),
   }),
 };
+
+/** A closed session is, and so is everything in its own document. */
+function isConfidential(item: Entity): boolean {
+  const isClosed =
+    fieldOf(item, 'readers') === 'ticked' || (item.doc && metaOf(item.doc).get('kind')) === 'closed';
+  return isClosed || fieldOf(item, 'confidential') === true;
+}
+
+/** Removed items included. It reads far less than `readRows`. */
+export function hasConfidentialItem(doc: Y.Doc): boolean {
+  return [...rootOf(doc, 'items').keys()].some((id) => {
+    const item = entityOf(doc, 'items', id);
+    return !!item && isConfidential(item);
+  });
+}
 
 export function readRow<R extends EntityRoot>(doc: Y.Doc, root: R, id: string): RowOf[R] | null {
   const entity = entityOf(doc, root, id);

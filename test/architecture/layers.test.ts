@@ -74,7 +74,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'renderer/session/meeting': ['renderer/session', ...BELOW_SESSION],
   'renderer/stores': ['shared'],
   'renderer/storage': ['shared'],
-  'renderer/sync': ['shared'],
+  'renderer/sync': ['renderer/stores/beat.ts', 'shared'],
   'renderer/platform': ['shared'],
 };
 

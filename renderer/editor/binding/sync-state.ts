@@ -58,6 +58,15 @@ export const JUST_TYPED = 'justTyped';
 /** Meta of a transaction that changes words in many lines and keeps the lines, so that it is not reported as a deletion. */
 export const REWORDING = 'rewording';
 
+/** Meta of a transaction that only adds letters to the word being typed. What can wait for the word's end ignores it. */
+export const IN_WORD = 'inWord';
+
+/** Whether the last transaction was one of those. */
+export function isInWord(state: EditorState): boolean {
+  const tr = syncKey.getState(state)?.edits?.tr;
+  return tr?.doc === state.doc && tr.getMeta(IN_WORD) === true;
+}
+
 export function movesCaret(tr: Transaction): boolean {
   return tr.selectionSet || tr.getMeta(PLACING) === true;
 }

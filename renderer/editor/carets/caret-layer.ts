@@ -4,8 +4,10 @@
 
 import { Plugin } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
+import { throttle } from '../../../shared/base/debounce.ts';
 import { scrollerOf } from '../../ui/scroller-of.ts';
 import { rem } from '../../ui/window-size.ts';
+import { isInWord } from '../binding/sync-state.ts';
 import { type CaretBox, type CaretMark, createCaretMark } from './caret-mark.ts';
 import { findPlace } from './caret-positions.ts';
 import type { CaretSource, PeerCaret } from './caret-source.ts';
@@ -17,13 +19,18 @@ const NEAR = 7;
 /** On both sides of the avatars, in rem; the left one stands in carets.module.css. */
 const GAP = 0.75 + 0.25;
 
+/** How long carets may lag while one goes on with a word. */
+const IN_WORD_MS = 250;
+
 export function caretLayer(source: CaretSource): Plugin {
   return new Plugin({
     view: (view) => {
       const layer = createLayer(view, source);
       return {
         update: (_, before) => {
-          if (view.state.doc !== before.doc) layer.soon();
+          if (view.state.doc === before.doc) return;
+          if (isInWord(view.state)) layer.later();
+          else layer.soon();
         },
         destroy: layer.dispose,
       };
@@ -48,6 +55,7 @@ function createLayer(view: EditorView, source: CaretSource) {
 
   const draw = () => {
     frame = 0;
+    later.cancel();
     if (view.isDestroyed || !layer.isConnected) return;
     const placed = measure(view, source.get(), layer);
     const here = new Set(placed.map(({ caret }) => caret.user));
@@ -66,6 +74,7 @@ function createLayer(view: EditorView, source: CaretSource) {
   const soon = () => {
     frame ||= requestAnimationFrame(draw);
   };
+  const later = throttle(soon, IN_WORD_MS);
   const forget = (user: string, mark: CaretMark) => {
     mark.remove();
     marks.delete(user);
@@ -111,8 +120,10 @@ function createLayer(view: EditorView, source: CaretSource) {
   const off = source.subscribe(soon);
   return {
     soon,
+    later,
     dispose: () => {
       off();
+      later.cancel();
       cancelAnimationFrame(frame);
       resized.disconnect();
       view.dom.removeEventListener('pointermove', point);

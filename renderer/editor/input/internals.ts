@@ -11,10 +11,11 @@ interface ViewInternals {
     ignoreSelectionChange(selection: Selection): boolean | undefined;
     flush(): void;
     forceFlush(): void;
+    setCurSelection(): void;
     stop(): void;
     start(): void;
   };
-  readonly docView: { markDirty(from: number, to: number): void };
+  readonly docView: { readonly dirty: number; markDirty(from: number, to: number): void };
 }
 
 export function internalsOf(view: EditorView): ViewInternals {

@@ -8,6 +8,7 @@ import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { runsTogether } from '../../../shared/text/crdt/merge/words.ts';
 import { listen } from '../../stores/listen.ts';
+import { IN_WORD } from '../binding/sync-state.ts';
 import { type Composition, select } from './composition.ts';
 import { typeText } from './type-text.ts';
 
@@ -31,6 +32,7 @@ export function takeText(
   }
   if (text.length > LONGEST_TYPED || [...text].length < 2) return false;
   const tr = insert();
+  if (tr.getMeta(IN_WORD)) return false;
   // A correction away from the caret triggers nothing.
   if (tr.selection.head !== from + text.length) view.dispatch(tr);
   else {

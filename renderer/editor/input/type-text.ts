@@ -1,4 +1,4 @@
-import type { Transaction } from '@tiptap/pm/state';
+import type { EditorState, Transaction } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 
 /**
@@ -12,9 +12,21 @@ export function typeText(view: EditorView, text: string, start?: number): void {
     const from = i === 0 ? start : undefined;
     const { to } = selection;
     const insert = (): Transaction => view.state.tr.insertText(char, from, to).scrollIntoView();
-    if (!view.someProp('handleTextInput', (handle) => handle(view, from ?? selection.from, to, char, insert)))
-      view.dispatch(insert());
+    offerText(view, from ?? selection.from, char, insert);
   }
+}
+
+/** Lets the plugins take `text`, which replaces everything from `from` to the selection's end. If none does, `insert` is made. */
+export function offerText(view: EditorView, from: number, text: string, insert: () => Transaction): void {
+  const { to } = view.state.selection;
+  if (!view.someProp('handleTextInput', (handle) => handle(view, from, to, text, insert)))
+    view.dispatch(insert());
+}
+
+/** Whether `text` is only letters, for a caret behind a letter. No typed trigger lies within those. */
+export function goesOnWithWord({ selection }: EditorState, text: string): boolean {
+  const before = selection.empty && selection.$head.nodeBefore?.text?.slice(-1);
+  return !!before && /^\p{L}+$/u.test(before + text);
 }
 
 export function pressEnter(view: EditorView): boolean {

@@ -1,6 +1,6 @@
 // Where a link goes, and what can be done with it: shown below the link that the pointer or the caret rests on.
 
-import type { Editor } from '@tiptap/core';
+import type { Editor, EditorEvents } from '@tiptap/core';
 import { Copy, ExternalLink, Heading, Pencil, Unlink } from 'lucide-react';
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -155,18 +155,24 @@ function watchLinks(
   show: (link: ShownLink | null) => void,
 ): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const soon = (element: HTMLElement | null) => {
+  const soon = (pointed?: HTMLElement | null) => {
     clearTimeout(timer);
-    timer = setTimeout(() => show(element && shownLink(element, frame)), REST);
+    timer = setTimeout(() => {
+      const element = pointed ?? linkAtCaret(editor);
+      show(element && shownLink(element, frame));
+    }, REST);
   };
   const point = (event: PointerEvent) => {
     const { target } = event;
     if (!(target instanceof Element)) return;
     if (card.current?.contains(target)) clearTimeout(timer);
-    else soon(target.closest<HTMLElement>('.ProseMirror :is(a, [data-ticket])') ?? linkAtCaret(editor));
+    else soon(target.closest<HTMLElement>('.ProseMirror :is(a, [data-ticket])'));
   };
   const rest = () => {
-    if (!card.current?.contains(document.activeElement)) soon(linkAtCaret(editor));
+    if (!card.current?.contains(document.activeElement)) soon();
+  };
+  const follow = ({ transaction }: EditorEvents['transaction']) => {
+    if (transaction.docChanged || transaction.selectionSet) rest();
   };
   const leave = (event: KeyboardEvent) => {
     if (event.key !== 'Escape' || !card.current) return;
@@ -182,13 +188,11 @@ function watchLinks(
   frame.addEventListener('pointerleave', rest, { signal });
   frame.addEventListener('keydown', leave, { signal, capture: true });
   frame.addEventListener('focusout', rest, { signal });
-  editor.on('selectionUpdate', rest);
-  editor.on('update', rest);
+  editor.on('transaction', follow);
   return () => {
     events.abort();
     clearTimeout(timer);
-    editor.off('selectionUpdate', rest);
-    editor.off('update', rest);
+    editor.off('transaction', follow);
   };
 }
 

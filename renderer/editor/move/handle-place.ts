@@ -4,6 +4,7 @@
 import type { Editor } from '@tiptap/core';
 import { debounce } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
+import { isInWord } from '../binding/sync-state.ts';
 import { linesAt } from './chosen-lines.ts';
 import { firstRow, lineAtHeight } from './line-at-height.ts';
 
@@ -36,7 +37,7 @@ export function followLines(editor: Editor, frame: HTMLElement, handle: HTMLElem
   };
   const afterTyping = debounce(place, TYPING_PAUSE_MS);
   const hide = () => {
-    cancelAnimationFrame(request);
+    if (request) cancelAnimationFrame(request);
     request = 0;
     handle.removeAttribute('data-shown');
     afterTyping();
@@ -63,11 +64,12 @@ export function followLines(editor: Editor, frame: HTMLElement, handle: HTMLElem
   frame.addEventListener('keydown', leavePointer, { signal, capture: true, passive: true });
   frame.addEventListener('beforeinput', hide, { signal, passive: true });
   for (const type of ['pointerdown', 'focusin', 'focusout']) frame.addEventListener(type, show, { signal });
-  editor.on('transaction', soon);
+  const follow = (): void => (isInWord(editor.state) ? hide() : soon());
+  editor.on('transaction', follow);
   soon();
   return () => {
     events.abort();
-    editor.off('transaction', soon);
+    editor.off('transaction', follow);
     afterTyping.cancel();
     cancelAnimationFrame(request);
   };

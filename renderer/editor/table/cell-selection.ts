@@ -56,6 +56,11 @@ export function cellSelections(): Plugin {
         const cells = selection.ranges.map(({ $from }) =>
           Decoration.node($from.before(), $from.after(), shown),
         );
+        const at = cellAt(selection.$from);
+        if (at)
+          cells.push(
+            Decoration.node(at.pos, at.pos + at.table.nodeSize, { class: styles.withSelectedCells ?? '' }),
+          );
         return DecorationSet.create(doc, cells);
       },
     },

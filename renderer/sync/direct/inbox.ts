@@ -1,7 +1,6 @@
-// On a strained page, holds the small frames of edits and presence, and hands over each peer's together.
+// Between beats, holds the small frames of edits and presence, and hands over each peer's together.
 
-import { throttle } from '../../../shared/base/debounce.ts';
-import { strainedWait } from '../strain.ts';
+import { atBeat, isBetweenBeats } from '../../stores/beat.ts';
 import type { Frame } from './messages.ts';
 import type { Peer } from './peer.ts';
 
@@ -16,31 +15,25 @@ const MAX_HELD_BYTES = 16 * 1024;
 export function createInbox(take: (peer: Peer, frames: readonly Frame[]) => void): Inbox {
   let held = new Map<Peer, Frame[]>();
   let heldBytes = 0;
-  let takenAt = Number.NEGATIVE_INFINITY;
-  const flushLater = throttle(flush);
 
   function flush(): void {
     if (held.size === 0) return;
     const batch = held;
-    [held, heldBytes, takenAt] = [new Map(), 0, performance.now()];
-    flushLater.cancel();
+    [held, heldBytes] = [new Map(), 0];
     for (const [peer, frames] of batch) take(peer, frames);
   }
 
   return {
     hold: (peer, frame, bytes) => {
-      const waitMs = strainedWait(takenAt);
       const isLive = frame.parts.every((part) => part.type === 'presence' || part.step === 'update');
       const fits = isLive && heldBytes + bytes <= MAX_HELD_BYTES;
-      if (!fits || (waitMs === 0 && held.size === 0)) {
+      if (!fits || !isBetweenBeats()) {
         flush();
-        takenAt = performance.now();
         return false;
       }
       held.set(peer, [...(held.get(peer) ?? []), frame]);
       heldBytes += bytes;
-      if (waitMs > 0) flushLater.after(waitMs);
-      else flush();
+      atBeat(flush);
       return true;
     },
     flush,

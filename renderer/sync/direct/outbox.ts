@@ -5,7 +5,7 @@ import * as Y from 'yjs';
 import { throttle } from '../../../shared/base/debounce.ts';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { LOADED } from '../../../shared/doc/origins.ts';
-import { strainedWait } from '../strain.ts';
+import { atBeat, isBetweenBeats } from '../../stores/beat.ts';
 import { PeerChange, RelayChange } from '../validation/peer-change.ts';
 import { MAX_UPDATE } from '../validation/update-validator.ts';
 import { encodeFrame, MAX_PART_BYTES, type Part } from './messages.ts';
@@ -45,6 +45,7 @@ export function createOutbox(options: OutboxOptions): Outbox {
   const flushBatch = throttle(flush);
   let version = options.unsent;
   let confirmed = 0;
+  let leaveBeat: Dispose | undefined;
   let lastBatchAt = Number.NEGATIVE_INFINITY;
 
   function send(peer: Peer, parts: readonly Part[], upTo: number | null): void {
@@ -71,6 +72,7 @@ export function createOutbox(options: OutboxOptions): Outbox {
   function flush(): void {
     flushSoon.cancel();
     flushBatch.cancel();
+    leaveBeat?.();
     for (const peer of peers.values()) {
       const updates = takeUpdates(peer);
       const parts = [updates, presenceFor(peer, peers, awareness)].filter((part) => part !== null);
@@ -90,8 +92,9 @@ export function createOutbox(options: OutboxOptions): Outbox {
     if (targets.length === 0) return;
     for (const { outbox } of targets) outbox.push(update);
     const batchMs = Math.min(BATCH_MS.max, BATCH_MS.perPeer * (peers.size - 1));
-    const waitMs = Math.max(lastBatchAt + batchMs - performance.now(), strainedWait(lastBatchAt));
-    if (waitMs > 0) flushBatch.after(waitMs);
+    const waitMs = lastBatchAt + batchMs - performance.now();
+    if (isBetweenBeats()) leaveBeat = atBeat(flush);
+    else if (waitMs > 0) flushBatch.after(waitMs);
     else queueMicrotask(flush);
   }
 

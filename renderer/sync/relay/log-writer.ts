@@ -14,7 +14,7 @@ import { isEmptyDocument } from '../../../shared/crdt/internals.ts';
 import { finishErasure } from '../../../shared/doc/erase.ts';
 import { lastErasure, readErasures } from '../../../shared/doc/erasures.ts';
 import type { Cursor, Refusal } from '../../../shared/relay/protocol.ts';
-import { strainedWait } from '../strain.ts';
+import { atBeat, isBetweenBeats } from '../../stores/beat.ts';
 import { PeerChange } from '../validation/peer-change.ts';
 import { readUpdate } from '../validation/read-update.ts';
 import { MAX_DOCUMENT, MAX_UPDATE } from '../validation/update-validator.ts';
@@ -87,7 +87,6 @@ export function writeLog(
   let erasuresFinished = 0;
   let refusal: LogWriter['refusal'] = null;
   let due = Number.POSITIVE_INFINITY;
-  let flushedAt = Number.NEGATIVE_INFINITY;
   const records = createRecordSender(log);
   const flushLater = debounce(flush);
   const compactInPause = debounce(compact, SNAPSHOT_PAUSE_MS);
@@ -110,7 +109,8 @@ export function writeLog(
   function scheduleNext(): void {
     if (refusal) schedule(RETRY_MS);
     else if (needsSpace) schedule(0);
-    else if (ownFlushed < ownChanges) schedule(Math.max(isUrgent() ? 0 : BATCH_MS, strainedWait(flushedAt)));
+    else if (ownFlushed < ownChanges && isBetweenBeats()) atBeat(scheduleNext);
+    else if (ownFlushed < ownChanges) schedule(isUrgent() ? 0 : BATCH_MS);
     else if (outbox?.length !== 0) schedule(forwardMs());
   }
 
@@ -190,7 +190,6 @@ export function writeLog(
     // The next reply or key tries again.
     due = log.live && mustWait ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
     if (!log.live || mustWait) return;
-    flushedAt = performance.now();
     if (outbox === null || readErasures(doc).length > erasuresFinished) finishErasure(doc);
     erasuresFinished = readErasures(doc).length;
     const batch = outbox?.filter(isMissing);

@@ -5,7 +5,7 @@ import type { RoomAccess } from '../../../shared/invite/invite.ts';
 import type { RelayClient, Reply, Subscription } from '../../../shared/relay/client-types.ts';
 import { decode, encode } from '../../../shared/relay/codec.ts';
 import type { Cursor, Policy, Refusal, Role, SignedRecord } from '../../../shared/relay/protocol.ts';
-import { strainedWait } from '../strain.ts';
+import { atBeat, isBetweenBeats } from '../../stores/beat.ts';
 import { atNextTick, TICK_MS } from '../tick.ts';
 import { decrypt, encrypt } from './cipher.ts';
 import { type DeviceKey, keysOf, type RelayKeys } from './keys.ts';
@@ -21,7 +21,7 @@ export interface RoomTarget {
   readonly rotation?: Policy | undefined;
   /** The keys are known to be outdated, whatever this relay says. The log is then only read. */
   readonly isRetired?: () => boolean;
-  /** The least time between two deliveries of live entries. With it, a strained page takes them in batches too. */
+  /** The least time between two deliveries of live entries. With it, they also wait for a strained page's beat. */
   readonly batchMs?: (() => number) | undefined;
 }
 
@@ -164,9 +164,9 @@ export function openRoomLog(
     const next = { records: [...records], through };
     enqueue(async () => {
       const everyMs = batchMs?.() ?? 0;
-      const waitMs =
-        live && batchMs ? Math.max(batchAt + everyMs - performance.now(), strainedWait(batchAt)) : 0;
+      const waitMs = live ? batchAt + everyMs - performance.now() : 0;
       if (waitMs > 0) await untilBatchEnds(waitMs, everyMs);
+      if (live && batchMs && isBetweenBeats()) await new Promise<void>((resolve) => atBeat(resolve));
       if (batch === next) batch = null;
       batchAt = performance.now();
       await deliver(next.records, next.through);

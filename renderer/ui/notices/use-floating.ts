@@ -68,8 +68,9 @@ function watchPlace(parts: readonly HTMLElement[], place: (event?: Event) => voi
   for (const part of parts) resized.observe(part);
   const listening = new AbortController();
   const options = { capture: true, passive: true, signal: listening.signal };
-  for (const event of ['selectionchange', 'keyup', 'scroll'])
-    document.addEventListener(event, place, options);
+  for (const event of ['selectionchange', 'scroll']) document.addEventListener(event, place, options);
+  // The editor stops the letters within a word at the document.
+  document.body.addEventListener('keyup', place, options);
   for (const event of ['resize', 'scroll']) window.visualViewport?.addEventListener(event, place, options);
   return () => {
     resized.disconnect();

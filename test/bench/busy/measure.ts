@@ -8,7 +8,6 @@ import { type Call, startCall } from '../../e2e/crowd/call.ts';
 import { blockTransport } from '../../e2e/support/block-transport.ts';
 import { minutesOf } from '../../e2e/support/meeting.ts';
 import { quantile } from '../../net/app/key-times.ts';
-import { MARKS } from '../crowd/measure.ts';
 import { RELEASE } from '../release.ts';
 
 export const SLOWDOWN = Number(process.env.QUORUM_SLOWDOWN ?? 8);
@@ -18,6 +17,8 @@ export const SETTLE_MS = 5_000;
 const KEYS = Number(process.env.QUORUM_KEYS ?? 80);
 const KEY_MS = 125;
 const WORD_LENGTH = 5;
+/** What she and he type. */
+const LETTERS = ['q', 'z'];
 /** The median of several spells leaves out the garbage collection that follows loading or typing. */
 const IDLE = { spells: 7, ms: 5_000 };
 
@@ -140,12 +141,18 @@ export async function idleShare(page: Page): Promise<number> {
 
 /** Each has the caret in one of the last two lines. Without `saves`, the pages have no disk. */
 export async function typeTogether(her: Page, him: Page, slowdown: number, saves = true): Promise<Delays> {
-  const marks = MARKS.slice(0, 2);
+  const marks = LETTERS;
   const isSpace = (key: number): boolean => key % (WORD_LENGTH + 1) === WORD_LENGTH;
   const count = KEYS - Math.floor(KEYS / (WORD_LENGTH + 1));
+  // Both watch before either types.
+  const seats = await Promise.all(
+    [her, him].map(async (page) => ({
+      page,
+      watcher: await minutesOf(page).evaluateHandle(watchKeys, { marks, count, saves }),
+    })),
+  );
   const [hers, his] = await Promise.all(
-    [her, him].map(async (page, at) => {
-      const watcher = await minutesOf(page).evaluateHandle(watchKeys, { marks, count, saves });
+    seats.map(async ({ page, watcher }, at) => {
       const session = await page.context().newCDPSession(page);
       if (page === her) await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown });
       await session.send('Performance.enable');

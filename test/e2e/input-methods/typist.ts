@@ -4,7 +4,15 @@ import type {} from '../../renderer/editor/typists/page/page.ts';
 import { fromOutline, toOutline } from '../../shared/text/outline.ts';
 import type { BundledPage } from '../support/bundled-page.ts';
 
-export const METHODS = ['keys', 'dead key', 'conversion', 'Android', 'autocorrection', 'dictation'] as const;
+export const METHODS = [
+  'keys',
+  'keys on a beat',
+  'dead key',
+  'conversion',
+  'Android',
+  'autocorrection',
+  'dictation',
+] as const;
 export type Method = (typeof METHODS)[number];
 
 type InPage = Omit<Window['typist'], 'editor'>;
@@ -46,7 +54,7 @@ export class Typist {
   }
 
   async finish(word: string) {
-    if (this.method === 'keys') await this.keys(word);
+    if (this.method.startsWith('keys')) await this.keys(word);
     else if (this.method === 'dead key') {
       await this.commit(word.charAt(0));
       await this.keys(word.slice(1));
@@ -84,7 +92,9 @@ export class Typist {
 
   /** Calls the page directly, which is cheaper than Playwright's `evaluate`. */
   async #call<Name extends keyof InPage>(name: Name, ...values: Parameters<InPage[Name]>) {
-    const expression = `typist.${name}(...${JSON.stringify(values)})`;
+    // The others stand for a press of the pointer, or come at a beat.
+    const before = name === 'receive' || name === 'correct' ? '' : "dispatchEvent(new Event('pointerdown'));";
+    const expression = `${before}typist.${name}(...${JSON.stringify(values)})`;
     const { result, exceptionDetails } = await this.client.send('Runtime.evaluate', {
       expression,
       returnByValue: true,
@@ -106,7 +116,7 @@ export class Typist {
 export function typistsOf({ browser, url }: BundledPage, onError: (error: Error) => void) {
   const known = new Map<string, Typist>();
   return async (seat: number, method: Method, lines: readonly string[], isStock = false) => {
-    const key = `${seat} ${method === 'Android'}`;
+    const key = `${seat} ${method === 'Android'} ${method === 'keys on a beat'}`;
     let typist = known.get(key);
     if (!typist) {
       const page = await browser.newPage({
@@ -114,6 +124,7 @@ export function typistsOf({ browser, url }: BundledPage, onError: (error: Error)
         ...(method === 'Android' && { userAgent: ANDROID }),
       });
       await page.on('pageerror', onError).goto(url);
+      if (method === 'keys on a beat') await page.evaluate(() => window.strain());
       typist = new Typist(page, await page.context().newCDPSession(page));
       known.set(key, typist);
     }

@@ -7,6 +7,7 @@ import { type ServedApp, serveApp } from '../../../build/scripts/serve.ts';
 import { CHROMIUM_FLAGS, findChromium } from '../../../build/scripts/tools.ts';
 import { watchContext } from '../../support/page-evidence.ts';
 import { removeFolder } from '../../support/remove-folder.ts';
+import { forceBeat } from './hasty-typist.ts';
 import { withoutOfflineDownloads } from './no-offline-downloads.ts';
 
 /** Playwright injects its init scripts into every frame, and sandboxed previews rightly refuse them. */
@@ -65,6 +66,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     serviceWorkers: options.keepsApp ? 'allow' : 'block',
   });
   watchContext(context);
+  if (process.env.QUORUM_BEAT) await context.addInitScript(forceBeat);
   if (!options.keepsApp && !options.listsOfflineFiles) await withoutOfflineDownloads(context);
   const problems: string[] = [];
   context.on('weberror', (error) => problems.push(String(error.error())));

@@ -5,6 +5,11 @@ export async function slowDown(page: Page, rate = 6): Promise<void> {
   await session.send('Emulation.setCPUThrottlingRate', { rate });
 }
 
+/** Runs in the page. Every key seems to have waited, so the page has its longest beat. */
+export function forceBeat(): void {
+  Object.defineProperty(KeyboardEvent.prototype, 'timeStamp', { get: () => performance.now() - 1_000 });
+}
+
 /**
  * Runs in the page. Presses a key in the first task after each click, Enter and shortcut, which is sooner than Playwright can.
  * Logs an error if the app then focuses a field that the key never reaches. The key is cancelled there, and leaves no text.

@@ -104,9 +104,12 @@ function Numerals({ counting, ...rest }: { readonly counting: Counting; readonly
   const [run, ticker] = [useRun(), useTicker()];
   const shown = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
+    // Written in place: a new node would have the browser look at every `:has()` rule above it.
+    const digits = new Text();
+    shown.current?.replaceChildren(digits);
     const show = (): void => {
       const words = numerals(liveClockAt(run, ticker.read()), counting);
-      if (shown.current && shown.current.textContent !== words) shown.current.textContent = words;
+      if (digits.data !== words) digits.data = words;
     };
     const stop = ticker.subscribe(show);
     show();

@@ -17,6 +17,8 @@ const ROOM = 0.2;
 const TOOLBAR = 48;
 /** Milliseconds for which a reader stays with one note-taker's line, while another writes out of sight. */
 const STAYS_FOR = 3_000;
+/** Milliseconds for which somebody who was typing is not asked again whether they read. */
+const TYPES_FOR = 500;
 
 export function useFollowScroll(sheet: RefObject<HTMLElement | null>): void {
   const open = useOpenMeeting();
@@ -94,7 +96,7 @@ export function useFollowScroll(sheet: RefObject<HTMLElement | null>): void {
   const hasTyped = useEffectEvent(() => isWriting());
   const watch = useEffectEvent((section: Element): Dispose => {
     const lines = watchLines(section);
-    let [frame, timer] = [0, 0];
+    let [frame, timer, typedAt] = [0, 0, Number.NEGATIVE_INFINITY];
     // Following a person scrolls to their caret instead.
     const mayScroll = (): boolean => people.state.getState().user === null && readsOn();
     const follow = (line: Element): void => {
@@ -115,13 +117,16 @@ export function useFollowScroll(sheet: RefObject<HTMLElement | null>): void {
     const look = (): void => {
       frame = 0;
       const isFollowing = mayScroll();
-      if (!isFollowing && isTyping()) return void lines.forget();
+      if (!isFollowing && isTyping()) {
+        typedAt = performance.now();
+        return lines.forget();
+      }
       const line = lines.next();
       if (line && isFollowing) follow(line);
       else if (line) followed.current = { line, at: 0 };
     };
     const observer = new MutationObserver(() => {
-      frame ||= requestAnimationFrame(look);
+      if (performance.now() - typedAt >= TYPES_FOR) frame ||= requestAnimationFrame(look);
     });
     observer.observe(section, { subtree: true, childList: true, characterData: true });
     const stop = anchorOf()?.onScrolled(onScrolled);

@@ -14,9 +14,9 @@ export interface SaveWords {
 export function useSaveWords(): SaveWords {
   const { state } = useSaveState();
   const isDeleted = useIsDeleted();
-  const draft = useStore(
-    drafts,
-    (all) => all.length > 0 && (all.every(({ save }) => save) ? 'saving' : 'editing'),
+  // While the meeting is saving, a draft that is about to be saved is no news, and renders nothing.
+  const draft = useStore(drafts, (all) =>
+    all.every(({ save }) => save) ? all.length > 0 && state !== 'saving' && 'saving' : 'editing',
   );
   if (isDeleted) return { state: 'deleted', words: t('app.save.deleted') };
   if (draft && state !== 'failed') return { state: 'saving', words: t(`app.save.${draft}`) };

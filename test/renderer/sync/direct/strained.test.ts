@@ -3,9 +3,9 @@ import { createWorld, expectEqual, pass, presenceOf, seeded, setUpWorlds } from 
 
 /** All peers of a world share the one gauge of their process. */
 const page = vi.hoisted(() => ({ isStrained: false }));
-vi.mock('../../../../renderer/sync/strain.ts', () => ({
-  strainedWait: (lastAt: number) => (page.isStrained ? Math.max(0, lastAt + 400 - performance.now()) : 0),
-}));
+vi.mock('../../../../renderer/stores/beat.ts', async () =>
+  (await import('../steady-beat.ts')).steadyBeat(page),
+);
 
 setUpWorlds();
 afterEach(() => {

@@ -4,9 +4,9 @@ import { startTypists, type Typist } from './typists.ts';
 
 /** Everybody shares the one gauge of this process. */
 const page = vi.hoisted(() => ({ isStrained: false }));
-vi.mock('../../../../renderer/sync/strain.ts', () => ({
-  strainedWait: (lastAt: number) => (page.isStrained ? Math.max(0, lastAt + 400 - performance.now()) : 0),
-}));
+vi.mock('../../../../renderer/stores/beat.ts', async () =>
+  (await import('../steady-beat.ts')).steadyBeat(page),
+);
 
 afterEach(() => {
   page.isStrained = false;

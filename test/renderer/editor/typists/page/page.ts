@@ -5,6 +5,9 @@ import * as Y from 'yjs';
 import { createPeopleSource } from '../../../../../renderer/editor/people-source.ts';
 import { findFindings } from '../../../../../renderer/editor/review/findings.ts';
 import { schemaExtensions } from '../../../../../renderer/editor/schema.ts';
+import { BEAT_LISTENERS } from '../../../../../renderer/stores/beat.ts';
+import { saveDrafts } from '../../../../../renderer/stores/drafts.ts';
+import { listen } from '../../../../../renderer/stores/listen.ts';
 import type { PersonId } from '../../../../../shared/domain/ids.ts';
 import { BLANK_PERSON } from '../../../../../shared/domain/people/blank-person.ts';
 import { readRichText } from '../../../../../shared/text/crdt/read/read-rich-text.ts';
@@ -23,17 +26,27 @@ const people = createPeopleSource(
 
 // The editor acts on pauses, and a busy machine must not make one. Timers of seconds run only when the test calls `rest`.
 performance.now = () => 0;
+let longWait = 2000;
 const waiting = new Map<unknown, () => void>();
 const [set, clear] = [window.setTimeout, window.clearTimeout];
 Object.assign(window, {
   setTimeout: (run: () => void, delay = 0) => {
-    const id = set(delay < 2000 ? run : () => {}, delay);
-    if (delay >= 2000) waiting.set(id, run);
+    const id = set(delay < longWait ? run : () => {}, delay);
+    if (delay >= longWait) waiting.set(id, run);
     return id;
   },
   clearTimeout: (id: number) => waiting.delete(id) || clear(id),
   rest: () => [...waiting].map(([id, run]) => waiting.delete(id) && run()),
 });
+
+/** From now on every key finds the page strained, and a beat comes only with `rest`. */
+window.strain = () => {
+  longWait = 500;
+  Object.defineProperty(KeyboardEvent.prototype, 'timeStamp', { value: -1000 });
+  listen(window, BEAT_LISTENERS, { capture: true });
+  for (let key = 0; key < 8; key += 1) dispatchEvent(new KeyboardEvent('keydown'));
+  dispatchEvent(new KeyboardEvent('keyup'));
+};
 
 function openStock(text: Y.XmlFragment) {
   const sync = Extension.create({ addProseMirrorPlugins: () => [ySyncPlugin(text)] });
@@ -103,8 +116,10 @@ function open(client: number, content: RichDoc, isStock: boolean) {
 declare global {
   interface Window {
     rest(): void;
+    strain(): void;
+    saveDrafts: typeof saveDrafts;
     openTypist: typeof open;
     typist: ReturnType<typeof open>;
   }
 }
-window.openTypist = open;
+Object.assign(window, { openTypist: open, saveDrafts });
