@@ -3,7 +3,7 @@
 
 import { Extension } from '@tiptap/core';
 import { type EditorState, Plugin, type Transaction } from '@tiptap/pm/state';
-import { ReplaceStep } from '@tiptap/pm/transform';
+import { AttrStep, ReplaceStep } from '@tiptap/pm/transform';
 import { isFromDocument } from './binding/sync-state.ts';
 import { isOfWords } from './tidy.ts';
 import { beginStep } from './undo.ts';
@@ -55,6 +55,8 @@ function undoSteps(take: (way: 'undo' | 'redo') => void): Plugin {
         if (!tr.selection.eq(before.selection)) last = null;
         return true;
       }
+      // A due date that is read from the letters, as in "Fri", ends no step in the middle of a word.
+      if (isSameAct && last === 'letters' && tr.steps.every((step) => step instanceof AttrStep)) return true;
       const change = announced ?? changeOf(tr);
       if (!goesOn(change, tr, before)) {
         beginStep(before);

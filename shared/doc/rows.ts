@@ -89,8 +89,8 @@ const EXTRAS: Partial<Record<EntityRoot, Reader>> = {
 
 /** A closed session is, and so is everything in its own document. */
 function isConfidential(item: Entity): boolean {
-  const isClosed =
-    fieldOf(item, 'readers') === 'ticked' || (item.doc && metaOf(item.doc).get('kind')) === 'closed';
+  const { doc } = item;
+  const isClosed = fieldOf(item, 'readers') === 'ticked' || (doc && metaOf(doc).get('kind') === 'closed');
   return isClosed || fieldOf(item, 'confidential') === true;
 }
 

@@ -62,4 +62,8 @@ function watchPresses(type: string): void {
   };
   // Where React listens: it is done with the event when this hears of it, also where the app stops it there.
   document.querySelector('#root')?.addEventListener(type, measure, { signal });
+  // The editor stops a word's letters at the document. A listener that is added now comes after its own.
+  const ifStopped = (event: Event) => event.cancelBubble && measure();
+  const last = () => document.addEventListener(type, ifStopped, { capture: true, once: true, signal });
+  addEventListener(type, last, { capture: true, signal });
 }

@@ -1,4 +1,4 @@
-// What a key costs is counted, not timed: it must not depend on how long the minutes are.
+// What a key and an idle second cost is counted, not timed.
 import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';

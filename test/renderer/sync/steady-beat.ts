@@ -1,6 +1,6 @@
 import type * as Beat from '../../../renderer/stores/beat.ts';
 
-/** Stands in for the beat: while the page is strained, what comes within 400 ms of the last beat waits for the next. */
+/** Stands in for the beat: while the page is strained, what comes within 375 ms of the last beat waits for the next. */
 export function steadyBeat(page: { isStrained: boolean }): Pick<typeof Beat, 'atBeat' | 'isBetweenBeats'> {
   const waiting = new Set<() => void>();
   let beatAt = Number.NEGATIVE_INFINITY;
@@ -11,11 +11,11 @@ export function steadyBeat(page: { isStrained: boolean }): Pick<typeof Beat, 'at
   return {
     isBetweenBeats: () => {
       const since = performance.now() - beatAt;
-      if (page.isStrained && (since >= 400 || since < 0)) beat();
+      if (page.isStrained && (since >= 375 || since < 0)) beat();
       return page.isStrained && performance.now() > beatAt;
     },
     atBeat: (work) => {
-      if (waiting.size === 0) setTimeout(beat, beatAt + 400 - performance.now());
+      if (waiting.size === 0) setTimeout(beat, beatAt + 375 - performance.now());
       waiting.add(work);
       return () => void waiting.delete(work);
     },

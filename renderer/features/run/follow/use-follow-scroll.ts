@@ -119,7 +119,8 @@ export function useFollowScroll(sheet: RefObject<HTMLElement | null>): void {
       const isFollowing = mayScroll();
       if (!isFollowing && isTyping()) {
         typedAt = performance.now();
-        return lines.forget();
+        lines.forget();
+        return;
       }
       const line = lines.next();
       if (line && isFollowing) follow(line);

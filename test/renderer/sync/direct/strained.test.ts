@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { createWorld, expectEqual, pass, presenceOf, seeded, setUpWorlds } from './mesh-world.ts';
 
-/** All peers of a world share the one gauge of their process. */
+/** All peers of a world share the one beat of their process. */
 const page = vi.hoisted(() => ({ isStrained: false }));
 vi.mock('../../../../renderer/stores/beat.ts', async () =>
   (await import('../steady-beat.ts')).steadyBeat(page),

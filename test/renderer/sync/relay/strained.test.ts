@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { TODAY } from './builds.ts';
 import { startTypists, type Typist } from './typists.ts';
 
-/** Everybody shares the one gauge of this process. */
+/** Everybody shares the one beat of this process. */
 const page = vi.hoisted(() => ({ isStrained: false }));
 vi.mock('../../../../renderer/stores/beat.ts', async () =>
   (await import('../steady-beat.ts')).steadyBeat(page),
@@ -40,10 +40,10 @@ test('pages that keep up send and apply each key by itself', async () => {
   expect(await typeWhile('nobody')).toEqual([8, 8]);
 });
 
-test('a strained page sends the first key at once, and then a record every 400 ms', async () => {
+test('a strained page sends the first key at once, and then a record at each beat', async () => {
   expect(await typeWhile('ana')).toEqual([3, 3]);
 });
 
-test('a strained page applies the first key at once, and then a batch every 400 ms', async () => {
+test('a strained page applies the first key at once, and then a batch at each beat', async () => {
   expect(await typeWhile('ben')).toEqual([8, 3]);
 });
