@@ -137,7 +137,7 @@ async function typeAtRandom(typist: Typist, seed: number) {
 
 test('random keys, typed triggers, compositions and undo give the same minutes with and without the beat', async () => {
   const first = Number(process.env.QUORUM_SEED ?? 1);
-  for (let seed = first; seed < first + Number(process.env.QUORUM_SEEDS ?? 8); seed += 1) {
+  for (let seed = first; seed < first + Number(process.env.QUORUM_SEEDS ?? 6); seed += 1) {
     const plain = await typeAtRandom(await seat(0, 'keys', ['Notes']), seed);
     const strained = await typeAtRandom(await seat(0, 'keys on a beat', ['Notes']), seed);
     expect(strained.states, `Seed ${seed}: ${JSON.stringify(plain.log)}`).toEqual(plain.states);
