@@ -1,26 +1,26 @@
 import type * as Beat from '../../../renderer/stores/beat.ts';
 
 /** Stands in for the beat: while the page is strained, what comes within 400 ms of the last beat waits for the next. */
-export function steadyBeat(page: { isStrained: boolean }): Pick<typeof Beat, 'atBeat' | 'isBetweenBeats'> {
+export function steadyBeat(page: {
+  isStrained: boolean;
+  beatAt: number;
+}): Pick<typeof Beat, 'atBeat' | 'isBetweenBeats'> {
   const waiting = new Set<() => void>();
-  let beatAt = Number.NEGATIVE_INFINITY;
   let isBeating = false;
   const beat = () => {
-    [beatAt, isBeating] = [performance.now(), true];
+    [page.beatAt, isBeating] = [performance.now(), true];
     for (const work of waiting) if (waiting.delete(work)) work();
     isBeating = false;
   };
   return {
     isBetweenBeats: () => {
       if (!page.isStrained || isBeating) return false;
-      // Each test begins with a new clock.
-      const since = performance.now() - beatAt;
-      if (since >= 0 && since < 400) return true;
+      if (performance.now() - page.beatAt < 400) return true;
       beat();
       return false;
     },
     atBeat: (work) => {
-      if (waiting.size === 0) setTimeout(beat, beatAt + 400 - performance.now());
+      if (waiting.size === 0) setTimeout(beat, page.beatAt + 400 - performance.now());
       waiting.add(work);
       return () => void waiting.delete(work);
     },

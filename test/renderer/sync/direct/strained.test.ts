@@ -2,14 +2,14 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { createWorld, expectEqual, pass, presenceOf, seeded, setUpWorlds } from './mesh-world.ts';
 
 /** All peers of a world share the one beat of their process. */
-const page = vi.hoisted(() => ({ isStrained: false }));
+const page = vi.hoisted(() => ({ isStrained: false, beatAt: -Infinity }));
 vi.mock('../../../../renderer/stores/beat.ts', async () =>
   (await import('../steady-beat.ts')).steadyBeat(page),
 );
 
 setUpWorlds();
 afterEach(() => {
-  page.isStrained = false;
+  Object.assign(page, { isStrained: false, beatAt: -Infinity });
 });
 
 async function start(...names: readonly string[]) {

@@ -3,13 +3,13 @@ import { TODAY } from './builds.ts';
 import { startTypists, type Typist } from './typists.ts';
 
 /** Everybody shares the one beat of this process. */
-const page = vi.hoisted(() => ({ isStrained: false }));
+const page = vi.hoisted(() => ({ isStrained: false, beatAt: -Infinity }));
 vi.mock('../../../../renderer/stores/beat.ts', async () =>
   (await import('../steady-beat.ts')).steadyBeat(page),
 );
 
 afterEach(() => {
-  page.isStrained = false;
+  Object.assign(page, { isStrained: false, beatAt: -Infinity });
 });
 
 /** As an open meeting reads its log. */
