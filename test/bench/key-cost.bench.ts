@@ -33,7 +33,8 @@ const MAX_SLOWED_LINES = 40;
 const WAYS = ['sync server', 'direct link'] as const;
 
 type Build = 'stock Tiptap' | typeof RELEASE | 'today';
-type Goal = readonly [against: Build, times: number];
+/** A ratio to another build, or today's highest value. */
+type Goal = readonly [against: Build, times: number] | number;
 
 interface Pair {
   readonly build: Build;
@@ -42,9 +43,9 @@ interface Pair {
 }
 
 const SLOWED_GOALS: Partial<Record<keyof Delays, Goal>> = {
-  hersToHerself: ['stock Tiptap', 3],
-  hisToHer: ['stock Tiptap', 10],
-  hersToDisk: [RELEASE, 1.1],
+  hersToHerself: 300,
+  hisToHer: 1_500,
+  hersToDisk: 1_500,
 };
 
 type Closers = (() => Promise<unknown>)[];
@@ -102,13 +103,15 @@ function row(name: string, unit: string, pairs: readonly Pair[], values: readonl
     values[pairs.findIndex((pair) => pair.build === build && (pair.way ?? way) === way)] ?? Number.NaN;
   const label = ({ build, way }: Pair): string => [name, way, build].filter(Boolean).join(', ');
   const ratios = WAYS.flatMap((way) =>
-    goal
+    typeof goal === 'object'
       ? figure(`${name}, ${way}, against ${goal[0]}`, of('today', way) / of(goal[0], way), 'x', goal[1])
       : [],
   );
-  return [...pairs.map((pair, at) => figure(label(pair), Number(values[at]), unit)), ...ratios].filter(
-    ({ value }) => !Number.isNaN(value),
-  );
+  const limit = ({ build }: Pair) => (build === 'today' && typeof goal === 'number' ? goal : null);
+  return [
+    ...pairs.map((pair, at) => figure(label(pair), Number(values[at]), unit, limit(pair))),
+    ...ratios,
+  ].filter(({ value }) => !Number.isNaN(value));
 }
 
 async function measureBelow(lines: number, pairs: readonly Pair[]): Promise<BenchResult[]> {
@@ -124,7 +127,7 @@ async function measureBelow(lines: number, pairs: readonly Pair[]): Promise<Benc
   const slowed = await inTurns(pairs, (pair) => type(pair, SLOWDOWN), isShort ? undefined : 1);
   const below = `below ${lines} bullets`;
   return [
-    ...row(`${below}: the main thread for a pair of keys`, 'ms', pairs, work, ['stock Tiptap', 1.5]),
+    ...row(`${below}: the main thread for a pair of keys`, 'ms', pairs, work, ['stock Tiptap', 1.3]),
     ...row(`${below}: a key until the other sees it, p95`, 'ms', pairs, toOther, [RELEASE, 1.1]),
     ...SLOWED_ROWS.flatMap(([kind, name]) =>
       row(
@@ -154,8 +157,16 @@ export const bench: Bench = async () => {
     // This round only warms up.
     await Promise.all(pairs.map((pair) => type(pair, 1)));
     await delay(SETTLE_MS);
-    const idle = await Promise.all(pairs.map(({ pages }) => idleShare(pages[1] as Page)));
-    const results = row('nobody types: the main thread', '% of a core', pairs, idle, [RELEASE, 0.4]);
+    const idle = await Promise.all(pairs.map(({ pages }) => Promise.all(pages.map(idleShare))));
+    const results = ['the page that imported the agenda', 'a guest’s page'].flatMap((whose, at) =>
+      row(
+        `nobody types: ${whose}`,
+        '% of a core',
+        pairs,
+        idle.map((shares) => Number(shares[at])),
+        at === 0 ? [RELEASE, 0.4] : [RELEASE, 1],
+      ),
+    );
     for (const [at, lines] of LINES.entries()) {
       for (const pair of pairs) await addBullets(pair, LINES[at - 1] ?? 0, lines);
       await delay(SETTLE_MS);
