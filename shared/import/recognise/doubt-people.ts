@@ -109,25 +109,6 @@ const entriesOf = (parent: Line): Line[] =>
 /** In a list of people, "James" is one too, though it ends like a plural. */
 export const isListed = (text: string): boolean => countNames(text) > 0 || looksLikeName(text, true);
 
-/** The line that seems to list those present, if fewer than two were found. */
-export function unreadAttendees({ people }: MeetingRecord, lines: readonly Line[]): Line | undefined {
-  const [only, second] = people.filter(({ kind }) => kind === 'attendee');
-  if (second) return undefined;
-  return lines.find(({ text, zone, part }, i) => {
-    if (zone === 'attendees')
-      return !only || (part.kind !== 'table' && text.includes(',') && !text.includes(only.name));
-    if (i >= HEAD_LINES || !['other', 'agenda'].includes(zone)) return false;
-    const isList =
-      text.length < 200 && /\p{L} \p{Lu}\p{L}+, \S+ \p{Lu}/u.test(text) && words.NAMES.test(text);
-    return (
-      isList ||
-      (words.PRESENCE.test(fold(text.slice(0, 200))) &&
-        !/\b(?:must|should|please)\b/i.test(text) &&
-        (zone === 'other' || /, \p{Lu}/u.test(text.replace(/\(\d[^()]*\)/, ''))))
-    );
-  });
-}
-
 export function doubtAttendees({ people }: MeetingRecord, lines: readonly Line[], warn: Warn): void {
   const names = people.flatMap(({ kind, name }) => (kind === 'attendee' ? name : []));
   if (names.length < 2) warn(names[0] ? 'import.finding.oneAttendee' : 'import.finding.noAttendees');

@@ -70,9 +70,6 @@ export const DETAIL: RegExp =
   /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|^(?:attendees|visitors|present|meeting)(?: \(.*\))?$|\bseconded\b|^meeting minutes\b.*\d{4}$/;
 export const MORE_PEOPLE: RegExp =
   /^(?!to |.*: \d+$)(?:\S+ ){0,2}(?:attendees|(?:directors|trustees|observers)(?=$)|attendance|participants|rol[le] call|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
-/** Words that open a list of those present, also within a sentence. */
-export const PRESENCE: RegExp =
-  /^(?:(?!to |will )\S+ ){0,3}(?:present|attend(?:ees|ance|ing|ed)|participants|anwesend\w*|teilnehm\w+|etaient presents|presentes|asistentes)\b|^presents\b/;
 /** A whole label that says no more than that people came. */
 export const GATHERING: RegExp =
   /^(?:(?:a?round|at) the table|(?:the )?(?:crew|gang|folks|people)|on (?:deck|hand)|(?:who (?:is |was )?)?(?:t?here|came)|with us|(?:mit )?dabei|am tisch|(?:in der )?runde|autour de la table|(?:etaient )?la|en la mesa|estuvieron|vinieron)$/;

@@ -13,7 +13,7 @@ import { contains, isList, textOf } from '../tree/html-text.ts';
 import { bodyLines } from '../tree/sections.ts';
 import { findHeader } from './columns.ts';
 import { doubtMarkup } from './doubt-markup.ts';
-import { doubtAttendees, namesUnderLabels, tellsAbsence, unreadAttendees } from './doubt-people.ts';
+import { doubtAttendees, namesUnderLabels, tellsAbsence } from './doubt-people.ts';
 import { doubtTitle, type Warn } from './doubt-title.ts';
 import { doubtNumbering, type Line, likelyHeadings, numberOf } from './doubt-topics.ts';
 import * as words from './doubt-words.ts';
@@ -125,8 +125,6 @@ export function reportDoubts(
     if (isAbsent) absent.add(text);
     warn('import.finding.unreadNames', text, line);
   }
-  const list = unreadAttendees(record, lines);
-  if (list) warn('import.finding.unreadNames', list.text, list.line);
   if (!doubt) return;
   if (topics.length === 1)
     for (const { text, line } of likelyHeadings(lines, topics))

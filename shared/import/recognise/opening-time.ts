@@ -21,7 +21,7 @@ const EARLIEST_SURE = 9 * 60;
 
 /** "10.03" is more often a date or a section than a time, unless it has "am" or "pm". */
 export function timesIn(written: string): WrittenTime[] {
-  const text = written.replace(/(?<=\d)T(\d\d:\d\d)(?::00)?Z/i, ' $1');
+  const text = written.replace(/(?<=\d)T(\d\d:\d\d)(?::00)?Z/i, ' $1').replace(/(?<= \d\d:\d\d):\d\d\b/, '');
   const starts = text.matchAll(
     /(?<![\w:./+#])\d\d?(?:[:h]\d\d|(?:\.\d\d)? ?(?:[ap]\.?m\b|Uhr\b))|(?<![\w:./+#-])\d\d?(?= ?[–-] ?\d\d?(?::\d\d| ?[ap]m))/gi,
   );

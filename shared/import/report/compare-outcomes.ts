@@ -121,7 +121,7 @@ export function compareOutcomes(
 /**
  * Prose that sounds like a task is only told where the author marks action items, and did not mark this one, or where it names
  * none of the people who are listed. The same goes for prose that sounds like a decision, unless it tells of a vote, or of what
- * the meeting settled in minutes that mark no decisions.
+ * the meeting settled.
  */
 export function softenProse(record: MeetingRecord, { page, parts }: PlacedPage, report: ReportDraft): void {
   // What the user marks in the review leaves the other lines open.
@@ -134,7 +134,6 @@ export function softenProse(record: MeetingRecord, { page, parts }: PlacedPage, 
       page.parts.flatMap(nodesOfPart).some((node) => contains(node, ({ tag }) => tag === 'input')));
   const names = new Set(record.people.flatMap(({ name }) => wordsOf(name)));
   const isListed = record.people.filter(({ kind }) => kind === 'attendee').length > 1;
-  const hasDecisions = linesOfParts(page.parts).some(({ text }) => markerOf(text)?.kind === 'decision');
   const labelled = (text: string): boolean => MARKERS.some(([, marker]) => marker.test(text));
   report.soften(({ reason, text }) => {
     if (reason.key === 'import.finding.unreadDecision')
@@ -142,7 +141,7 @@ export function softenProse(record: MeetingRecord, { page, parts }: PlacedPage, 
         text.split(' ').length > 4 &&
         !labelled(text) &&
         !VOTED.test(fold(text)) &&
-        (hasDecisions || !JOINTLY.test(fold(text)))
+        !JOINTLY.test(fold(text))
       );
     const words = reason.key === 'import.finding.unreadAction' ? wordsOf(text) : [];
     if (words.length < 4 || /\b(?:action|to-?do)/i.test(text)) return false;

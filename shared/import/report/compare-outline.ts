@@ -9,9 +9,9 @@ import { OTHER_MEETING } from '../recognise/dates/date-candidates.ts';
 import { fold } from '../recognise/label-key.ts';
 import type { PlacedPage } from '../recognise/placed-part.ts';
 import { contains } from '../tree/html-text.ts';
-import { type ItemSource, linesOfItem } from './compare-items.ts';
+import type { ItemSource } from './compare-items.ts';
 import { isQuestion, type ReportDraft } from './fidelity-report.ts';
-import { isCorrected, type OutlineLine, wordsOf } from './written-lines.ts';
+import { isCorrected, linesOfItem, type OutlineLine, wordsOf } from './written-lines.ts';
 
 const MOST_ITEMS = 200;
 const anyOf = (words: string): RegExp => new RegExp(`^(?:${words.replaceAll(' ', '|')})$`);
@@ -26,7 +26,7 @@ const DETAIL = anyOf(
     'dial\\w* zoom webex join\\w* regist\\w+ location venue place times? dates? when where attend\\w+ participa\\w+ present ' +
     'absent regrets chairs? scribes? (?:note)?takers? facilitators? moderators? contents conduct antitrust licen[sc]e copyright ' +
     'guidelines etiquette disclaimer template chat queue about contact navigation search legend appendix attachments? ' +
-    'signatures? roles? quorum ort zeit datum anwesen\\w+ teiln\\w+ unterschrift\\w* lieu heure liens lugar fecha hora enlaces',
+    'signatures? roles? ort zeit datum anwesen\\w+ teiln\\w+ unterschrift\\w* lieu heure liens lugar fecha hora enlaces',
 );
 /** A title that consists of these and of `FILLER` only groups the topics. */
 const WRAPPER = anyOf(
@@ -68,7 +68,7 @@ function childrenOf(lines: readonly OutlineLine[], at: number, takesHeadings: bo
   const entries = below.filter((one) => one.depth === depth + 1 && one.listed);
   const numbered = below.filter((one) => one.depth === depth && NUMBERED.test(one.text));
   const ordered = entries.filter(({ label }) => label);
-  return [numbered, ordered].find(({ length }) => length > 1) ?? entries;
+  return [ordered, numbered].find(({ length }) => length > 1) ?? entries;
 }
 
 const isLink = ({ text, nodes }: OutlineLine): boolean =>
@@ -79,7 +79,7 @@ export function compareOutline(
   blocks: readonly BlockDraft[],
   lines: readonly OutlineLine[],
   { title: ownTitle, titleLine }: PlacedPage,
-  { isSettled, isPerson }: ItemSource,
+  { isSettled, isPerson, isMinutes }: ItemSource,
   report: ReportDraft,
 ): void {
   const asked = report
@@ -102,7 +102,7 @@ export function compareOutline(
       return {
         ...item,
         at,
-        isCounted: isTimed || !!label || !!item.cell || [text, item.title].some((one) => NUMBERED.test(one)),
+        isCounted: isTimed || !!label || lines[at]?.part.kind === 'table' || [text, item.title].some((one) => NUMBERED.test(one)),
       };
     });
   const titles = [...items, ...blocks.slice(0, MOST_ITEMS)].map(({ title }) => title).filter(Boolean);
@@ -133,7 +133,11 @@ export function compareOutline(
   for (const item of items) {
     const { title, line, at } = item;
     const own = lines[at];
-    if (!own || isSettled?.(item) || item.kind !== 'topic' || item.presenters.length > 0) continue;
+    if (!own || isSettled?.(item) || item.kind !== 'topic') continue;
+    // A heading that rewords an entry of the agenda has become a second item.
+    if (own.level > 0 && entries.some((one) => starts.has(one) && isAlike(one.text, title) && !USUAL.test(fold(title))))
+      find('import.finding.outsideAgenda', line, title);
+    if (item.presenters.length > 0) continue;
     const words = wordsOf(title).filter((word) => !FILLER.test(word));
     const children = childrenOf(lines, at, true);
     const isVouched = item.isCounted || entries.includes(own);
@@ -150,7 +154,7 @@ export function compareOutline(
     else if (isVouched || USUAL.test(fold(title))) continue;
     else if (isDetail(item, words, isEdge) || (words.length > 2 && title === ownTitle))
       find('import.finding.notATopic', line, title);
-    else if (agenda) find('import.finding.outsideAgenda', line, title);
+    else if (agenda && !(isMinutes && own.level > 0 && items.length > entries.length * 3)) find('import.finding.outsideAgenda', line, title);
     else if (counted > 1 && counted * 2 >= items.length) find('import.finding.unnumberedTopic', line, title);
     else if (
       (isGeneric && own.level > 0) ||

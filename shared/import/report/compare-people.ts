@@ -64,7 +64,7 @@ export function compareAttendance(
   const isLabel = (text: string): boolean => CAME.test(fold(text)) || STAYED_AWAY.test(fold(text));
   const runFrom = (at: number, fits: (one: OutlineLine) => boolean): OutlineLine[] => {
     const next = lines.slice(at, at + LONGEST_LIST);
-    const end = next.findIndex((one) => one.level > 0 || one.depth < (next[0]?.depth ?? 0) || !fits(one));
+    const end = next.findIndex((one) => one.level > 0 || one.part.kind === 'table' || titles.has(one.text) || one.depth < (next[0]?.depth ?? 0) || !fits(one));
     return next.slice(0, end < 0 ? undefined : end);
   };
   lines.forEach((one, at) => {
@@ -73,14 +73,13 @@ export function compareAttendance(
       /^([^:]{2,100}?)(?: ?\((\d{1,3})\))? ?(?:(?::| [–—-] )(.*)|$)/.exec(one.text.slice(0, 2000)) ?? [];
     const longest = one.text.endsWith(':') ? 12 : one.depth > 0 ? 2 : 4;
     const isShort = wordsOf(label.replace(/\(.*\)/, '')).length <= longest;
-    if (isShort && isLabel(label) && (isHead || present < 2 || one.level > 0)) {
+    if (isShort && isLabel(label) && !label.includes(',') && (isHead || present < 2 || one.level > 0)) {
       const isAbsent = STAYED_AWAY.test(fold(label));
       const isList = (next: OutlineLine): boolean =>
         namesIn(next.text).length > 0 &&
         !/^[^(]*:(?: |$)/.test(next.text) &&
         !isLabel(next.text.replace(/[(,–—-].*/, '')) &&
-        !titles.has(next.text) &&
-        next.part.kind !== 'table' &&
+        !/^(?:scribe|chair|agenda|minutes|notes)/i.test(next.text) &&
         (one.depth === 0 || next.depth > one.depth);
       const list = beside.trim() ? [one] : runFrom(at + 1, isList);
       const missing = list.filter((entry) =>
@@ -99,12 +98,17 @@ export function compareAttendance(
         });
     } else if (isHead && present < 2) {
       const isPeople = ({ text }: OutlineLine): boolean =>
-        !titles.has(text) && namesIn(text).some((name) => isFullName(name) || name.startsWith('@'));
+        namesIn(text).some((name) => isFullName(name) || name.startsWith('@'));
       const run = runFrom(at, isPeople);
       const names = run
         .flatMap(({ text }) => namesIn(text))
         .filter((name) => isPersonal(name) || /^@/.test(name));
-      if (names.filter(lacks(known('attendee', 'guest', 'absent', 'named'))).length > 3) ask(false, run);
+      if (names.filter(lacks(known('attendee', 'guest', 'absent', 'named'))).length > 2) ask(false, run);
+      // "Those present were Ann Lee and Bo Ek."
+      const [before = '', ...after] = fold(one.text.slice(0, 400)).split(CAME);
+      const isTold = after.length > 0 && wordsOf(before).length < 6 && !/\b(?:to|will|must|should|please)\b/.test(before);
+      const capitals = one.text.slice(before.length).match(/(?<=(?:,| and| und| et| y) )\p{Lu}\p{Ll}+/gu) ?? [];
+      if (isTold && capitals.some(lacks(listed))) ask(false, [one]);
     }
   });
 }

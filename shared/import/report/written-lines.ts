@@ -1,5 +1,6 @@
 // The lines of a source, for comparing the result with. Text is taken from the file itself, so that a fault of its reader shows.
 
+import type { ItemDraft } from '../recognise/agenda/agenda-draft.ts';
 import { fold } from '../recognise/label-key.ts';
 import { firstLine } from '../tree/first-line.ts';
 import { contains } from '../tree/html-text.ts';
@@ -31,6 +32,9 @@ export function linesOfParts(parts: readonly PagePart[]): OutlineLine[] {
   };
   return parts.flatMap((part) => numberedLines(part).flatMap((one) => unfold(part, one, 0)));
 }
+
+export const linesOfItem = ({ line, prep, notes }: ItemDraft): OutlineLine[] =>
+  linesOfParts([{ kind: 'text', line, nodes: [...prep, ...notes] }]);
 
 /** Whether the user has said what the line is. */
 export const isCorrected = ({ part, nodes }: OutlineLine): boolean =>

@@ -2,7 +2,8 @@
 
 import { isPersonal, splitNames } from '../../../grammar/names.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
-import { linesOf } from '../../tree/html-text.ts';
+import { isStruck } from '../../tree/first-line.ts';
+import { contains, linesOf } from '../../tree/html-text.ts';
 import type { PeopleBook } from '../people/people-book.ts';
 import type { DayDraft, ItemDraft } from './agenda-draft.ts';
 
@@ -32,7 +33,9 @@ export function withPresenters(
       return { ...item, title: item.title.slice(0, -tag.length), presenters: [name] };
     }
     // The line stays in the text, with whatever else it says.
-    const lines = linesOf([...item.prep, ...item.notes].slice(0, 3)).slice(0, 3);
+    const nodes = [...item.prep, ...item.notes].slice(0, 3);
+    if (nodes.some((node) => contains(node, (one) => isStruck([one])))) return item;
+    const lines = linesOf(nodes).slice(0, 3);
     const [labelled = '', second] = lines.flatMap((line) => LABEL.exec(line)?.[1] ?? []);
     const { names, rest } = splitNames(labelled);
     return !second &&
