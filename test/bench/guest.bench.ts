@@ -1,15 +1,17 @@
-// A first-time guest's time to typing, beside the release: from opening the link in a new profile until a typed word is in
-// the minutes, with a second for typing the name. Each build serves and hosts its own meeting, and their guests take turns.
+// A first-time guest, beside the release: from opening the link in a new profile until the minutes show, and until a typed word
+// is in them, with a second for typing the name. Each build serves and hosts its own meeting, and their guests take turns.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
+import type { BenchResult } from '../../build/scripts/bench-figure.ts';
 import { ROOT } from '../../build/scripts/project.ts';
 import type { ServedApp } from '../../build/scripts/serve.ts';
 import { startApp } from '../e2e/support/app.ts';
 import { PEER_FLAGS } from '../e2e/support/bundled-page.ts';
 import { appendToMinutes, inviteLink } from '../e2e/support/meeting.ts';
 import { quantile } from '../net/app/key-times.ts';
-import { RELEASE, releaseCheckout } from './release.ts';
+import { type Arrival, arrive } from './arrive.ts';
+import { compare } from './busy/measure.ts';
+import { releaseCheckout } from './release.ts';
 import { type LinkShape, openLink } from './slow-link.ts';
 
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 5);
@@ -22,27 +24,29 @@ const WORDS = 'From the host';
 interface Conditions extends LinkShape {
   readonly name: string;
   readonly cpuSlowdown: number;
+  /** For the time from link to text, as a multiple of the last release's. */
+  readonly textGoal: number;
 }
 
 export const FAST: Conditions = {
-  name: 'fast link',
+  name: 'a new guest on a fast link',
   down: Infinity,
   up: Infinity,
   roundTripMs: 0,
   cpuSlowdown: 1,
+  textGoal: 1.05,
 };
 export const SLOW: Conditions = {
-  name: 'slow link',
+  name: 'a new guest on a slow phone',
   down: 1_600_000,
   up: 750_000,
   roundTripMs: 150,
   cpuSlowdown: 4,
+  textGoal: 0.7,
 };
 
-interface Visit {
-  readonly fieldMs: number;
-  readonly ms: number;
-  readonly bytes: number;
+interface Visit extends Arrival {
+  readonly kilobytes: number;
 }
 
 interface Subject {
@@ -57,30 +61,25 @@ export async function bench(): Promise<readonly BenchResult[]> {
       // The first guest makes the relay read and compress its files.
       for (const subject of subjects) await visit(subject, FAST);
       for (const conditions of [SLOW, FAST])
-        results.push(...(await compare(`${conditions.name}, ${origin}`, subjects, conditions)));
+        results.push(...(await compareVisits(`${conditions.name}, ${origin}`, subjects, conditions, ROUNDS)));
     });
   }
   return results;
 }
 
-async function compare(
+/** `subjects` are the last release and this build. */
+export async function compareVisits(
   name: string,
   subjects: readonly Subject[],
   conditions: Conditions,
+  rounds: number,
 ): Promise<BenchResult[]> {
-  const medians = await measureVisits(subjects, conditions, ROUNDS);
-  const [[msBefore = 0, ms = 0], [bytesBefore = 0, bytes = 0]] = [medians('ms'), medians('bytes')];
-  const [fieldBefore = 0, field = 0] = medians('fieldMs');
+  const medians = await measureVisits(subjects, conditions, rounds);
   return [
-    figure(`${name}: link to the name field, ${RELEASE}`, fieldBefore, 'ms'),
-    figure(`${name}: link to the name field`, field, 'ms'),
-    figure(`${name}: link to the name field, ratio`, field / fieldBefore, 'x', 1.05),
-    figure(`${name}: link to typing, ${RELEASE}`, msBefore, 'ms'),
-    figure(`${name}: link to typing`, ms, 'ms'),
-    figure(`${name}: link to typing, ratio`, ms / msBefore, 'x', 1.05),
-    figure(`${name}: received until then, ${RELEASE}`, bytesBefore / 1_000, 'kB'),
-    figure(`${name}: received until then`, bytes / 1_000, 'kB'),
-    figure(`${name}: received until then, ratio`, bytes / bytesBefore, 'x'),
+    ...compare(`${name}, from link to the name field`, medians('fieldMs'), 'ms', 1.05),
+    ...compare(`${name}, from link to text`, medians('textMs'), 'ms', conditions.textGoal),
+    ...compare(`${name}, from link to typing`, medians('typingMs'), 'ms', 1.05),
+    ...compare(`${name}, received until then`, medians('kilobytes'), 'kB', 1.05),
   ];
 }
 
@@ -135,7 +134,6 @@ export async function withMeetings(
   }
 }
 
-/** The page drives itself, because Playwright looks for an element only every 100 ms or more. */
 async function visit({ served, route }: Subject, conditions: Conditions): Promise<Visit> {
   const { host, port } = new URL(served.url);
   const link = await openLink(Number(port), conditions);
@@ -145,30 +143,9 @@ async function visit({ served, route }: Subject, conditions: Conditions): Promis
     const page = await app.context.newPage();
     const session = await app.context.newCDPSession(page);
     await session.send('Emulation.setCPUThrottlingRate', { rate: conditions.cpuSlowdown });
-    await page.goto(served.url + route, { waitUntil: 'commit' });
-    const { typedAt, ...times } = await page.evaluate(async (words) => {
-      const until = async (selector: string, text = ''): Promise<HTMLElement> => {
-        while (performance.now() < 120_000) {
-          await new Promise(requestAnimationFrame);
-          const found = [...document.querySelectorAll<HTMLElement>(selector)].find((each) =>
-            each.textContent.includes(text),
-          );
-          if (found) return found;
-        }
-        throw new Error(`No ${selector} with "${text}"`);
-      };
-      (await until('form input')).focus();
-      const fieldMs = performance.now();
-      document.execCommand('insertText', false, 'Guest');
-      await new Promise((resolve) => setTimeout(resolve, 1_000));
-      (await until('form button:enabled', 'Join')).click();
-      (await until('[contenteditable="true"]', words)).focus();
-      const word = ` ${Date.now()} `;
-      document.execCommand('insertText', false, word);
-      await until('[contenteditable="true"]', word.trim());
-      return { fieldMs, ms: performance.now(), typedAt: Date.now() };
-    }, WORDS);
-    return { ...times, bytes: link.receivedBy(typedAt) };
+    const guest = { words: WORDS, nameMs: 1_000, ownWord: `${Date.now()}` };
+    const { doneAt, ...times } = await arrive(page, served.url + route, guest);
+    return { ...times, kilobytes: link.receivedBy(doneAt) / 1_000 };
   } finally {
     await app.close().finally(link.close);
   }

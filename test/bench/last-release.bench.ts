@@ -1,43 +1,29 @@
 // Opening a large meeting, and a guest's first download, beside the last release. Both builds take turns.
 
 import { GUEST_STEPS } from '../../build/chunk-groups.ts';
-import { type BenchResult, figure } from '../../build/scripts/bench-figure.ts';
+import type { BenchResult } from '../../build/scripts/bench-figure.ts';
 import { ROOT } from '../../build/scripts/project.ts';
-import { FAST, measureVisits, SLOW, withMeetings } from './guest.bench.ts';
+import { compare } from './busy/measure.ts';
+import { compareVisits, FAST, measureVisits, SLOW, withMeetings } from './guest.bench.ts';
 import { initialScriptBytes, measureOpen } from './open.bench.ts';
-import { RELEASE, releaseCheckout } from './release.ts';
+import { releaseCheckout } from './release.ts';
 import { timeBoth } from './start.bench.ts';
 
 /** A round is one guest and three openings for each build. */
 const ROUNDS = Number(process.env.QUORUM_ROUNDS ?? 3);
+const GOAL = 1.05;
 
 export async function bench(): Promise<readonly BenchResult[]> {
   const { medians } = await timeBoth(3 * ROUNDS, measureOpen);
-  const results = compare('opening a meeting from Home', medians, 'ms');
+  const results = compare('opening a meeting from Home', medians, 'ms', GOAL);
   const checkouts = [releaseCheckout(), ROOT];
   // This size does not depend on timing. The bytes received do, because precaching begins once the meeting is shown.
   const sizes = checkouts.map((each) => initialScriptBytes(each, Object.values(GUEST_STEPS)) / 1_000);
-  results.push(...compare('the scripts that a guest needs, gzipped', sizes, 'kB'));
+  results.push(...compare('the scripts that a guest needs, gzipped', sizes, 'kB', GOAL));
   await withMeetings(checkouts, '127.0.0.1', async (subjects) => {
     // The first guest makes the relay read its files.
     await measureVisits(subjects, FAST, 1);
-    const of = await measureVisits(subjects, SLOW, ROUNDS);
-    results.push(
-      ...compare('a guest on a slow link: link to typing', of('ms'), 'ms'),
-      ...compare(
-        'a guest on a slow link: received until then',
-        of('bytes').map((bytes) => bytes / 1_000),
-        'kB',
-      ),
-    );
+    results.push(...(await compareVisits(SLOW.name, subjects, SLOW, ROUNDS)));
   });
   return results;
-}
-
-function compare(name: string, [before = 0, now = 0]: readonly number[], unit: string): BenchResult[] {
-  return [
-    figure(`${name}, ${RELEASE}`, before, unit),
-    figure(name, now, unit),
-    figure(`${name}, ratio`, now / before, 'x', 1.05),
-  ];
 }

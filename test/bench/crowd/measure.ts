@@ -7,6 +7,7 @@ import type { Call } from '../../e2e/crowd/call.ts';
 import { minutesOf } from '../../e2e/support/meeting.ts';
 import { write } from '../../e2e/support/team.ts';
 import { threadSecondsOf } from '../../net/lab/processes.ts';
+import { arrive } from '../arrive.ts';
 
 declare const probe: { messages: number; pressed: number[]; shown: number[][] };
 
@@ -55,6 +56,11 @@ export async function startLines(typists: readonly Page[]): Promise<void> {
     await write(page, `\nTypist ${at} says `);
     await delay(2_000);
   }
+}
+
+/** A newcomer's milliseconds from the link to the typists' lines. The page stays in the call. */
+export async function timeNewcomer(call: Call): Promise<number> {
+  return (await arrive(await call.newPage(), call.link, { words: 'Typist 0 says', nameMs: 0 })).textMs;
 }
 
 /** Each typist presses five keys a second. The last page reads. */

@@ -78,6 +78,7 @@ export async function startCall(checkout: string, inPage: (() => void) | string 
     errors,
     mark,
     close,
+    newPage,
     /** Resolves with the milliseconds from opening the link until the minutes show. */
     join: async (): Promise<number> => {
       const page = await newPage();
