@@ -9,7 +9,8 @@ import type { Rolldown } from 'vite';
 export const GUEST_STEPS = {
   joining: /[\\/]join-view\.tsx$/,
   meeting: /[\\/](?:meeting-frame|waiting-screen|connection|sync-hub|background-sync|manage-access)\.tsx?$/,
-  editing: /[\\/](?:run-view|live-editor)\.tsx$/,
+  reading: /[\\/]run-view\.tsx$/,
+  editing: /[\\/]live-editor\.tsx$/,
 };
 
 /** Whether a module that matches `entry` imports this one statically, through any number of others. */

@@ -1,6 +1,5 @@
 // The only composition root of the page: makes the services once and hands them to the app.
 
-import { startClosedKeeper } from './session/closed/start-keeper.ts';
 import './platform/polyfills.ts';
 import './app/routes/guest-code.ts';
 import '@fontsource-variable/inter/wght.css';
@@ -17,7 +16,7 @@ import { KeychainWait, watchKeychain } from './app/desktop/keychain-wait.tsx';
 import { LockedKeys } from './app/desktop/locked-keys.tsx';
 import { Failure } from './app/errors/failure.tsx';
 import { RecoverButton } from './app/errors/recover-button.tsx';
-import { isOpenedByInvite } from './app/routes/guest-code.ts';
+import { isOpenedByInvite } from './app/routes/opened-by-invite.ts';
 import { readMeetingPath } from './app/routes/paths.ts';
 import { JOINING, preloadMeeting } from './app/routes/places.tsx';
 import { applyLook, loadPreferences } from './features/settings/preferences.ts';
@@ -28,6 +27,7 @@ import { installServiceWorker, replaceOfflinePage } from './platform/offline/kee
 import { followHosting } from './session/access/follow-hosting.ts';
 import { createRelayService } from './session/access/relay-service.ts';
 import { startBackgroundSync } from './session/access/start-background.ts';
+import { startClosedKeeper } from './session/closed/start-keeper.ts';
 import { loadIdentity } from './session/identity.ts';
 import { type Backups, createBackups } from './session/library/backups.ts';
 import { guardWindow } from './session/meeting/saving/unsaved-guard.ts';

@@ -9,7 +9,8 @@ export function holdIdleWork(work: Promise<unknown>): void {
 
 /** Once the page has nothing better to do, never at once. Safari and Node have no idle callbacks. */
 export function whenIdle(run: () => void): void {
+  const runUnlessHeld = (): void => (urgent ? whenIdle(run) : run());
   if (urgent) void urgent.then(() => whenIdle(run));
-  else if (typeof requestIdleCallback === 'function') requestIdleCallback(run, { timeout: 2_000 });
-  else setTimeout(run, 0);
+  else if (typeof requestIdleCallback === 'function') requestIdleCallback(runUnlessHeld, { timeout: 2_000 });
+  else setTimeout(runUnlessHeld, 0);
 }

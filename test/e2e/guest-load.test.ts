@@ -1,3 +1,4 @@
+import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveApp } from '../../build/scripts/serve.ts';
 import { encodeInvite } from '../../shared/invite/invite-code.ts';
@@ -18,11 +19,7 @@ test('a guest can enter a name and press Join before the app has arrived', async
   const link = `${app.url}#/join/${encodeInvite(invite)}`;
   const arrive = async () => {
     const page = await app.context.newPage();
-    let sendApp = (): void => {};
-    const sent = new Promise<void>((resolve) => {
-      sendApp = resolve;
-    });
-    await page.route('**/assets/index-*.js', (route) => sent.then(() => route.continue()));
+    const sendApp = await holdBack(page, 'index');
     await page.goto(link, { waitUntil: 'commit' });
     const name = page.getByLabel('Ihr Name');
     await name.waitFor();
@@ -47,7 +44,8 @@ test('a guest can enter a name and press Join before the app has arrived', async
   await quick.page.waitForURL(/#\/m\//);
 });
 
-test('a guest loads the editor before joining, the meeting after it, and everything else last', async () => {
+/** The host of a running meeting, and a guest's blank page in another browser. */
+async function hostAndGuest(): Promise<{ host: Page; link: string; guest: Page }> {
   const served = await serveApp(0);
   onTestFinished(() => served.close());
   const app = await startApp({ served, flags: PEER_FLAGS });
@@ -62,7 +60,21 @@ test('a guest loads the editor before joining, the meeting after it, and everyth
 
   const other = await startApp({ served, flags: PEER_FLAGS });
   onTestFinished(() => other.close());
-  const guest = await other.context.newPage();
+  return { host, link, guest: await other.context.newPage() };
+}
+
+/** Holds back a chunk until the returned function is called. */
+async function holdBack(page: Page, chunk: string): Promise<() => void> {
+  let send = (): void => {};
+  const sent = new Promise<void>((resolve) => {
+    send = resolve;
+  });
+  await page.route(`**/assets/${chunk}-*.js`, (route) => sent.then(() => route.continue()));
+  return send;
+}
+
+test('a guest loads the editor before joining, the meeting after it, and everything else last', async () => {
+  const { host, link, guest } = await hostAndGuest();
   const asked: string[] = [];
   guest.on('request', (request) => asked.push(request.url()));
   guest.on('websocket', () => asked.push('socket'));
@@ -70,19 +82,15 @@ test('a guest loads the editor before joining, the meeting after it, and everyth
   await guest.addInitScript('navigator.serviceWorker.register = () => new Promise(() => onPrecache())');
   // What the other views share never arrives.
   await guest.route('**/assets/shared-*.js', () => {});
-  let sendEditor = (): void => {};
-  const editor = new Promise<void>((resolve) => {
-    sendEditor = resolve;
-  });
-  await guest.route('**/assets/live-editor-*.js', (route) => editor.then(() => route.continue()));
+  const sendEditor = await holdBack(guest, 'live-editor');
   await guest.clock.install();
   await guest.goto(link, { waitUntil: 'commit' });
 
   await guest.getByLabel('Your name').fill('Ines');
   await guest.getByRole('button', { name: 'Show invite' }).waitFor();
+  await expect.poll(() => asked).toContainEqual(expect.stringContaining('/live-editor-'));
   await guest.clock.fastForward(30_000);
   await guest.getByLabel('Your name').fill('Ines Maur');
-  expect(asked).toContainEqual(expect.stringContaining('/live-editor-'));
   expect(asked.filter((each) => /^socket|^precache|\/shared-|-worker-/.test(each))).toEqual([]);
 
   sendEditor();
@@ -97,4 +105,35 @@ test('a guest loads the editor before joining, the meeting after it, and everyth
   await expect.poll(() => asked).toContainEqual(expect.stringContaining('/shared-'));
   // The manual's pictures are left to the service worker.
   expect(asked.filter((each) => /\/assets\/.*\.png$/.test(each))).toEqual([]);
+});
+
+test('a quick guest reads the minutes without the editor, and what is typed meanwhile arrives', async () => {
+  const { host, link, guest } = await hostAndGuest();
+  const asked: string[] = [];
+  guest.on('request', (request) => asked.push(request.url()));
+  let sockets = 0;
+  guest.on('websocket', (socket) => socket.url().includes('/sync') && sockets++);
+  const sendMeeting = await holdBack(guest, 'meeting-frame');
+  const sendEditor = await Promise.all(
+    ['live-editor', 'editing', 'prosemirror-model'].map((chunk) => holdBack(guest, chunk)),
+  );
+  await guest.goto(link, { waitUntil: 'commit' });
+  await guest.getByLabel('Your name').fill('Ines');
+  await guest.keyboard.press('Enter');
+
+  // The socket does not wait for the meeting's frame, and the view does not share the link with it.
+  await expect.poll(() => sockets).toBe(1);
+  expect(asked.filter((each) => /\/(?:run-view|live-editor)-/.test(each))).toEqual([]);
+  sendMeeting();
+  const minutes = guest.locator('[data-current-minutes]');
+  await minutes.getByText('From the host').click();
+  await guest.keyboard.type('Early');
+  await appendToMinutes(host, ' again');
+  await minutes.getByText('From the host again').waitFor();
+  expect(asked).not.toContainEqual(expect.stringContaining('/shared-'));
+
+  for (const send of sendEditor) send();
+  await minutesOf(guest).waitFor();
+  await guest.keyboard.type(' words');
+  await minutesOf(host).getByText('Early words').waitFor();
 });

@@ -1,11 +1,13 @@
 // The code of a meeting's views, which loads on demand.
 import { loadRunView } from '../../features/run/load-run-view.ts';
 import { lazyCode } from '../../ui/lazy-view.tsx';
+import { isOpenedByInvite } from '../routes/opened-by-invite.ts';
 import type { MeetingView } from '../routes/paths.ts';
 
 export const VIEWS = {
   plan: lazyCode(async () => (await import('../../features/plan/plan-view.tsx')).PlanView),
-  run: lazyCode(loadRunView),
+  // A guest's code comes over the network, so a guest reads the minutes while the editor is on its way.
+  run: lazyCode(() => loadRunView(!isOpenedByInvite)),
   actions: lazyCode(async () => (await import('../../features/actions/actions-view.tsx')).ActionsView),
   publish: lazyCode(async () => (await import('../../features/publish/publish-view.tsx')).PublishView),
   history: lazyCode(async () => (await import('../../features/history/history-view.tsx')).HistoryView),

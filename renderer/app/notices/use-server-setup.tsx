@@ -3,7 +3,7 @@ import type { PreferencesStore } from '../../features/settings/preferences.ts';
 import { pageWantsToken } from '../../platform/relay-places.ts';
 import type { MeetingSummary } from '../../session/series/series-list.ts';
 import { LazyView, lazyCode } from '../../ui/lazy-view.tsx';
-import { isOpenedByInvite } from '../routes/guest-code.ts';
+import { isOpenedByInvite } from '../routes/opened-by-invite.ts';
 
 const SETUP = lazyCode(async () => (await import('./server-setup.tsx')).ServerSetup);
 

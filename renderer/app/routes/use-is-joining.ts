@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useCurrentMeeting } from '../meeting/current-meeting.tsx';
-import { isOpenedByInvite } from './guest-code.ts';
+import { isOpenedByInvite } from './opened-by-invite.ts';
 import { JOIN, readJoinPath, readMeetingPath } from './paths.ts';
 
 /** True from opening an invite link until its meeting is shown or the guest turns away. Other downloads would delay that. */

@@ -8,7 +8,7 @@ import { t } from '../../../shared/i18n/translate.ts';
 import { EXPOSED } from '../../../shared/invite/encoded-link.ts';
 import { type FoundCode, findCode } from '../../../shared/invite/personal-code.ts';
 import { readPlaceLink } from '../../../shared/invite/place-link.ts';
-import { joinByInvite, prefetchConnection } from '../../session/meeting/room/join-meeting.ts';
+import { dialAhead, joinByInvite, prefetchConnection } from '../../session/meeting/room/join-meeting.ts';
 import { useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { NameField } from '../../ui/controls/name-field.tsx';
@@ -69,6 +69,7 @@ export function JoinView(props: JoinViewProps) {
     await submit(async () => {
       const declined = copy !== 'ended' && (await joinByInvite(services, invite));
       if (declined) show({ text: t(`share.join.declined.${declined}`) });
+      else if (copy === 'none') dialAhead(services, invite);
       // Then only: the disk writes one after the other, and the meeting waits for its place on it.
       if (name.trim() !== me.name) props.onName(name.trim());
       retireFirstForm();

@@ -1,10 +1,11 @@
 import type { RunView } from './run-view.tsx';
 
-/** Loads the editor in parallel, so that the minutes render once, editable. The editor reports its own failure to load. */
-export async function loadRunView(): Promise<typeof RunView> {
-  const [view] = await Promise.all([
+/** With the editor, which loads in parallel, the minutes render once. The editor reports its own failure to load. */
+export async function loadRunView(withEditor: boolean): Promise<typeof RunView> {
+  const [view, editor] = await Promise.all([
     import('./run-view.tsx'),
-    import('../../editor/live-editor.tsx').catch(() => null),
+    withEditor && import('../../editor/live-editor.tsx').catch(() => null),
   ]);
+  if (editor) await view.awaitEditor();
   return view.RunView;
 }

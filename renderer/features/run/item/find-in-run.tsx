@@ -11,7 +11,6 @@ import { KEYS, toBinding } from '../../../ui/keyboard/shortcuts.ts';
 import { useOffered } from '../../../ui/keyboard/view-commands.tsx';
 import { LazyView, lazyCode } from '../../../ui/lazy-view.tsx';
 import { useRun } from '../run-context.tsx';
-import { useReplaceEverywhere } from './use-replace-everywhere.ts';
 
 const BAR = lazyCode(async () => (await import('./run-find-bar.tsx')).RunFindBar);
 
@@ -22,8 +21,7 @@ export function FindInRun(props: {
   readonly children: ReactNode;
 }) {
   const { scroller, item } = props;
-  const { show } = useRun();
-  const replaceEverywhere = useReplaceEverywhere();
+  const { show, readOnly } = useRun();
   const [finding, setFinding] = useState<{ readonly asked: number; readonly replacing: boolean } | null>(
     null,
   );
@@ -48,14 +46,11 @@ export function FindInRun(props: {
 
   const replace = (): void => setFinding((now) => ({ replacing: true, asked: (now?.asked ?? 0) + 1 }));
   const label = t('editor.find.replaceEverywhere');
-  useOffered(
-    replaceEverywhere ? [{ id: 'run-replace', label, keys: KEYS.replace, isRare: true, run: replace }] : [],
-  );
+  useOffered(readOnly ? [] : [{ id: 'run-replace', label, keys: KEYS.replace, isRare: true, run: replace }]);
 
   const bar = finding && {
     scroller,
     item,
-    replaceEverywhere,
     show: (found: string) => show(found as ItemId),
     ...finding,
     query,

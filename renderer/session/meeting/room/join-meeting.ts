@@ -1,6 +1,7 @@
 // Joining by an invite, before the meeting is opened: a place for it on this computer, and its room.
 
 import type { Invite } from '../../../../shared/invite/invite.ts';
+import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
 import { noteToken } from '../../access/relay-tokens.ts';
 import type { Declined, Vetted } from '../../access/vet-invite.ts';
 import { withInvite } from '../../access/with-invite.ts';
@@ -13,6 +14,16 @@ import { fetchConnection } from './connection-code.ts';
 /** Fetches the code that connects while the invite is being read. A failure is met, and told, when the meeting opens. */
 export function prefetchConnection(): void {
   fetchConnection().catch(() => undefined);
+}
+
+/** Connects while the meeting is being opened. A socket that nobody takes over closes by itself. */
+export function dialAhead({ relays }: Pick<Services, 'relays'>, invite: Invite): void {
+  // Which stand-ins are dialled is decided by the meeting's routes.
+  const servers = invite.relays.filter((address) => !isPeerAddress(address));
+  relays?.hub().then(
+    ({ pool }) => pool.use(servers, () => () => {})(),
+    () => undefined,
+  );
 }
 
 /** Telling rooms apart takes the code that derives keys, which a guest's first page does not wait for. */
