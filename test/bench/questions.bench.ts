@@ -67,8 +67,9 @@ export async function inRun(
   checkout: string,
   meeting: Uint8Array,
   time: (page: Page) => Promise<number>,
+  keepsApp = false,
 ): Promise<number> {
-  const { page, close } = await inBrowser(join(checkout, 'dist', 'renderer'));
+  const { page, close } = await inBrowser(join(checkout, 'dist', 'renderer'), keepsApp);
   try {
     await page.getByRole('button', { name: /^Start .*now/ }).waitFor();
     await putMeeting(page, MEETING, meeting);

@@ -96,9 +96,9 @@ export async function bench(): Promise<readonly BenchResult[]> {
   }
 }
 
-export async function inBrowser(renderer: string): Promise<Opened> {
+export async function inBrowser(renderer: string, keepsApp = false): Promise<Opened> {
   const served = await serveApp(0, renderer);
-  const app = await startApp({ served, listsOfflineFiles: true });
+  const app = await startApp({ served, keepsApp, listsOfflineFiles: true });
   return { page: await app.open(), close: () => app.close().finally(served.close) };
 }
 

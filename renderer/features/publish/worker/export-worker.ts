@@ -15,6 +15,8 @@ const answer = (data: WorkerAnswer): void => postMessage(data);
 const FULL_DIAGNOSTICS = 3;
 /** It is valid, so only a content policy can refuse it. */
 const EMPTY_MODULE = Uint8Array.of(0, 0x61, 0x73, 0x6d, 1, 0, 0, 0);
+// i18n-ignore: Typst source that nobody sees
+const REHEARSAL = '#set page(footer: context counter(page).display())\n= A\n- *B*\n#table[C]';
 let memory: WebAssembly.Memory | null = null;
 let starting: Promise<void> | null = null;
 
@@ -74,6 +76,12 @@ function startEngine(): Promise<void> {
   return starting;
 }
 
+/** The browser compiles each of the engine's functions when it is first called, and most serve every document. */
+async function rehearse(): Promise<void> {
+  await startEngine();
+  await compile(REHEARSAL, new Map(), []);
+}
+
 async function write(request: WorkerRequest): Promise<Exported> {
   if (request.kind === 'docx') {
     const { writeDocx } = await import('../../../../shared/publish/docx/write-docx.ts').catch(notLoaded);
@@ -98,7 +106,7 @@ async function write(request: WorkerRequest): Promise<Exported> {
 }
 
 addEventListener('message', ({ data }: MessageEvent<WorkerRequest | typeof LOAD_ENGINE>) => {
-  if (data === LOAD_ENGINE) return void startEngine().catch(() => {});
+  if (data === LOAD_ENGINE) return void rehearse().catch(() => {});
   write(data).then(
     (result) => answer({ kind: 'done', result, memory: memory?.buffer.byteLength ?? 0 }),
     (error: unknown) =>

@@ -1,5 +1,6 @@
 // Whether this user is likely to publish the open meeting, so that it pays to start the typesetter ahead.
 
+import { agendaItems } from '../../../../shared/domain/plan/find-item.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { deriveRun } from '../../../../shared/domain/run/run-state.ts';
 import { isReadOnly } from '../../library/rooms/room-memory.ts';
@@ -19,4 +20,11 @@ export function isPublisher(open: OpenMeeting, user: User): boolean {
 export function hasMinutesToPublish(open: OpenMeeting, user: User): boolean {
   const { days, run, publications } = open.meeting.getState();
   return publications.length === 0 && isMeetingOver(days, deriveRun(run)) && isPublisher(open, user);
+}
+
+/** The last of several items is running. A meeting with only one may have just begun. */
+export function willSoonPublish(open: OpenMeeting, user: User): boolean {
+  const { days, run } = open.meeting.getState();
+  const items = agendaItems(days).filter(({ kind, cancelled }) => kind === 'topic' && cancelled === null);
+  return items.length > 1 && items.at(-1)?.id === deriveRun(run).item && isPublisher(open, user);
 }
