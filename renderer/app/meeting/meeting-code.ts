@@ -1,5 +1,6 @@
 // The code of a meeting's views, which loads on demand.
 import { loadRunView } from '../../features/run/load-run-view.ts';
+import { holdIdleWork } from '../../session/when-idle.ts';
 import { lazyCode } from '../../ui/lazy-view.tsx';
 import { isOpenedByInvite } from '../routes/opened-by-invite.ts';
 import type { MeetingView } from '../routes/paths.ts';
@@ -15,4 +16,9 @@ export const VIEWS = {
 
 export function preloadView(view: MeetingView): void {
   VIEWS[view].preload();
+}
+
+/** A guest's editor follows the meeting itself, and no other download overtakes it. */
+export function fetchGuestEditor(): void {
+  if (isOpenedByInvite) holdIdleWork(loadRunView(true));
 }

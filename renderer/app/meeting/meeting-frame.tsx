@@ -59,7 +59,7 @@ import { ClosedQuestions, preloadClosed } from './closed-sessions.tsx';
 import { useAsCurrent } from './current-meeting.tsx';
 import { DisclosureQuestion } from './disclosure-question.tsx';
 import { FollowLink } from './follow-link.tsx';
-import { preloadView, VIEWS } from './meeting-code.ts';
+import { fetchGuestEditor, preloadView, VIEWS } from './meeting-code.ts';
 import { MeetingPrint } from './meeting-print.tsx';
 import { MeetingViewOf, type MeetingViewProps } from './meeting-views.tsx';
 import { TopBar } from './top-bar.tsx';
@@ -181,6 +181,7 @@ function OpenFrame(props: MeetingFrameProps) {
   const relay = useStore(props.preferences, (chosen) => chosen.relay);
   const [, go] = useLocation();
   const [firstView] = useState(place.view);
+  useLayoutEffect(fetchGuestEditor, []);
   // Any earlier, loading the other views would slow this one down.
   useEffect(() => {
     const later = (): void => whenIdle(preloadAll);

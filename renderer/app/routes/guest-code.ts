@@ -19,8 +19,8 @@ async function fetchInSteps(): Promise<void> {
     import('../../features/share/waiting-screen.tsx'),
   ]);
   await loadRunView(false);
-  // For a guest who has joined already, the meeting goes first. The view then asks for the editor.
+  // For a guest who has joined already, the meeting goes first. Its frame then calls `fetchGuestEditor`.
   if (!readMeetingPath(location.hash.slice(1))) await loadRunView(true);
 }
 
-if (isOpenedByInvite) holdIdleWork(fetchInSteps().catch(() => {}));
+if (isOpenedByInvite) holdIdleWork(fetchInSteps());

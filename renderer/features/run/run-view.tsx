@@ -1,7 +1,7 @@
 // The Run view: agenda rail, the page with all items and their minutes, clock and people. The clock ticks in the parts that show it; the
 // editor is never rendered by it.
 
-import { useEffect, useEffectEvent, useLayoutEffect, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import type { ItemId } from '../../../shared/domain/ids.ts';
 import { endUnit } from '../../../shared/domain/run/run-unit.ts';
 import { t } from '../../../shared/i18n/translate.ts';
@@ -9,7 +9,7 @@ import { loadMarkdownParser } from '../../editor/paste/markdown-parser.ts';
 import { loadEditor } from '../../editor/text-editor.tsx';
 import { useMenuCommands } from '../../session/desktop/menu-commands.ts';
 import { useServices } from '../../session/services.tsx';
-import { holdIdleWork, whenIdle } from '../../session/when-idle.ts';
+import { whenIdle } from '../../session/when-idle.ts';
 import { OverlayBoundary, PanelBoundary } from '../../ui/error-boundaries.tsx';
 import { DrawerStop } from '../../ui/keyboard/drawer-stop.tsx';
 import { useOffered } from '../../ui/keyboard/view-commands.tsx';
@@ -41,8 +41,6 @@ export const awaitEditor = (): Promise<void> => loadEditor().catch(() => {});
 
 /** In place of an item's id: what was planned against what it took. Ids are random and longer. */
 export function RunView({ item }: { readonly item?: ItemId }) {
-  // A guest sees the minutes before the editor is here, and no other download may overtake it.
-  useLayoutEffect(() => holdIdleWork(awaitEditor()), []);
   // Any earlier, a page that waits for its meeting would count as idle.
   useEffect(() => whenIdle(() => void loadMarkdownParser()), []);
   if (item === TIMES) return <TimesView />;
