@@ -8,8 +8,8 @@ import type { MessageKey } from '../../i18n/message.ts';
 import type { DayDraft, ItemDraft } from '../recognise/agenda/agenda-draft.ts';
 import { isPlanned } from '../recognise/agenda/item-line.ts';
 import { isAgendaHeading } from '../recognise/vocabulary.ts';
-import type { FindingKind, ReportDraft } from './fidelity-report.ts';
 import { comparePresenters } from './compare-presenters.ts';
+import type { FindingKind, ReportDraft } from './fidelity-report.ts';
 import { linesOfItem } from './written-lines.ts';
 
 export interface Heading {
@@ -57,9 +57,13 @@ export function compareItems(
   const find = (kind: FindingKind, { draft, title }: Item, key: MessageKey): void =>
     report.find(kind, draft.line, title, { key });
   for (const item of outsideAgenda(items, source)) find('structure', item, 'import.finding.outsideAgenda');
-  comparePresenters(items.flatMap(({ draft, presenters }) => (presenters.length > 0 ? [] : draft)), source.isPerson, report);
+  comparePresenters(
+    items.flatMap(({ draft, presenters }) => (presenters.length > 0 ? [] : draft)),
+    source.isPerson,
+    report,
+  );
   for (const item of items) {
-    const { draft, duration, presenters } = item;
+    const { draft, duration } = item;
     const title = item.title.slice(0, 300).replace(/https?:\S+/g, '');
     // "Minutes of 12 May, 7pm" is about another meeting.
     const isUndated = findDates(title).length === 0;
@@ -73,7 +77,8 @@ export function compareItems(
       find('structure', item, 'import.finding.cutShort');
     for (const [i, { line, text }] of lines.slice(0, duration ? 0 : 3).entries()) {
       const isCaption = i === 0 && !source.isMinutes && text.split(' ').length < 6 && LENGTH.test(text);
-      if (isCaption || ONLY_LENGTH.test(text)) report.find('duration', line, text, { key: 'import.finding.lengthInText' });
+      if (isCaption || ONLY_LENGTH.test(text))
+        report.find('duration', line, text, { key: 'import.finding.lengthInText' });
     }
     // Timed items that were taken for notes.
     const timed = (duration ? [] : lines).filter(
@@ -90,6 +95,7 @@ function outsideAgenda(items: readonly Item[], { headings, isMinutes }: ItemSour
   if (!own || second) return [];
   const end = headings.find(({ line, level }) => line > own.line && level <= own.level)?.line ?? Infinity;
   if (items.filter(({ draft }) => draft.line > own.line && draft.line < end).length < 2) return [];
-  const isStray = ({ minutes }: Item): boolean => !isMinutes && !minutes.content.some((one) => 'content' in one);
+  const isStray = ({ minutes }: Item): boolean =>
+    !isMinutes && !minutes.content.some((one) => 'content' in one);
   return items.filter((item) => item.draft.line < own.line || (item.draft.line >= end && isStray(item)));
 }

@@ -24,11 +24,11 @@ const LABELS: readonly (readonly [MessageKey, RegExp])[] = [
     /^(?:\S+ )?(?:decisions?|decided|resolutions?|resolved|agreed|agreements?|consensus|conclusions?|motions?|approved|votes?|voting|beschluss(?:e)?|entscheidung(?:en)?|antrag|abstimmung(?:en)?|(?:abstimmungs)ergebnis|votacion(?:es)?|acuerd(?:os?|an))(?: (?:made|taken|reached|results?|passed|carried)| ?#?[\d/-]+)?$/,
   ],
 ];
-/** A marker anywhere in a line: in capitals, in brackets, after "#" or "@", or with a colon. */
+/** A marker anywhere in a line: in capitals, in brackets, after "#" or "@", with a colon, or an arrow to a name. */
 const MARKERS: readonly (readonly [MessageKey, RegExp])[] = [
   [
     'import.finding.unreadAction',
-    /\b(?:ACTION|TO-?DO)\b(?! ITEMS)|[[(#@](?:[Aa]ction|[Tt]o-?[Dd]o|AI(?=[\]:])|AP\b)(?!\w)|[^\p{L}\s] ?(?:Action(?: [Ii]tem)?|To-?[Dd]o|AI) ?:|^\[[ xX]?\] /u,
+    /\b(?:ACTION|TO-?DO)\b(?! ITEMS)|[[(#@](?:[Aa]ction|[Tt]o-?[Dd]o|AI(?=[\]:])|AP\b)(?!\w)|[^\p{L}\s] ?(?:Action(?: [Ii]tem)?|To-?[Dd]o|AI) ?:|^\[[ xX]?\] |(?:->|=>|→) ?@?\p{Lu}\p{Ll}+(?:(?:\/|, | & )\p{Lu}\p{Ll}+){0,3}$/u,
   ],
   [
     'import.finding.unreadDecision',
@@ -138,10 +138,7 @@ export function softenProse(record: MeetingRecord, { page, parts }: PlacedPage, 
   report.soften(({ reason, text }) => {
     if (reason.key === 'import.finding.unreadDecision')
       return (
-        text.split(' ').length > 4 &&
-        !labelled(text) &&
-        !VOTED.test(fold(text)) &&
-        !JOINTLY.test(fold(text))
+        text.split(' ').length > 4 && !labelled(text) && !VOTED.test(fold(text)) && !JOINTLY.test(fold(text))
       );
     const words = reason.key === 'import.finding.unreadAction' ? wordsOf(text) : [];
     if (words.length < 4 || /\b(?:action|to-?do)/i.test(text)) return false;

@@ -102,7 +102,11 @@ export function compareOutline(
       return {
         ...item,
         at,
-        isCounted: isTimed || !!label || lines[at]?.part.kind === 'table' || [text, item.title].some((one) => NUMBERED.test(one)),
+        isCounted:
+          isTimed ||
+          !!label ||
+          lines[at]?.part.kind === 'table' ||
+          [text, item.title].some((one) => NUMBERED.test(one)),
       };
     });
   const titles = [...items, ...blocks.slice(0, MOST_ITEMS)].map(({ title }) => title).filter(Boolean);
@@ -129,13 +133,16 @@ export function compareOutline(
   ))
     find('import.finding.unreadTopic', line, text);
 
-  const counted = items.filter(({ isCounted }) => isCounted).length;
+  const counted = items.filter(({ isCounted, at }) => isCounted && lines[at]?.part.kind !== 'table').length;
   for (const item of items) {
     const { title, line, at } = item;
     const own = lines[at];
     if (!own || isSettled?.(item) || item.kind !== 'topic') continue;
     // A heading that rewords an entry of the agenda has become a second item.
-    if (own.level > 0 && entries.some((one) => starts.has(one) && isAlike(one.text, title) && !USUAL.test(fold(title))))
+    if (
+      own.level > 0 &&
+      entries.some((one) => starts.has(one) && isAlike(one.text, title) && !USUAL.test(fold(title)))
+    )
       find('import.finding.outsideAgenda', line, title);
     if (item.presenters.length > 0) continue;
     const words = wordsOf(title).filter((word) => !FILLER.test(word));
@@ -149,12 +156,21 @@ export function compareOutline(
           items.length === 1 ||
           (words.length < 5 && words.some((word) => GROUPS.test(word)) && !USUAL.test(fold(title))));
     const isEdge = item === items[0] || item === items.at(-1);
-    if (isWrapper && children.length > 1 && !children.some(isCorrected))
+    // Entries that each name a ticket and have notes of their own are topics.
+    const tickets = children.filter(
+      (one) =>
+        one.listed &&
+        /#\d+\W*$|\/\d+$/.test(one.text) &&
+        (lines[lines.indexOf(one, at) + 1]?.depth ?? 0) > one.depth,
+    );
+    const holdsTickets = !isVouched && !USUAL.test(fold(title)) && tickets.length * 3 > children.length * 2;
+    if ((isWrapper || holdsTickets) && children.length > 1 && !children.some(isCorrected))
       for (const child of children.slice(0, 20)) find('import.finding.unreadTopic', child.line, child.text);
     else if (isVouched || USUAL.test(fold(title))) continue;
     else if (isDetail(item, words, isEdge) || (words.length > 2 && title === ownTitle))
       find('import.finding.notATopic', line, title);
-    else if (agenda && !(isMinutes && own.level > 0 && items.length > entries.length * 3)) find('import.finding.outsideAgenda', line, title);
+    else if (agenda && !(isMinutes && own.level > 0 && items.length > entries.length * 3))
+      find('import.finding.outsideAgenda', line, title);
     else if (counted > 1 && counted * 2 >= items.length) find('import.finding.unnumberedTopic', line, title);
     else if (
       (isGeneric && own.level > 0) ||

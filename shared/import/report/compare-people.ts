@@ -51,6 +51,7 @@ export function compareAttendance(
       ),
     );
   const [listed, absent] = [known('attendee', 'guest', 'absent'), known('absent')];
+  const named = new Set(people.flatMap(({ name }) => wordsOf(name)));
   const present = people.filter(({ kind }) => kind === 'attendee' || kind === 'guest').length;
   const titles = new Set(items.map(({ title }) => title));
   const asked = new Set(report.finish().findings.flatMap((one) => (isQuestion(one) ? one.reason.key : [])));
@@ -64,7 +65,14 @@ export function compareAttendance(
   const isLabel = (text: string): boolean => CAME.test(fold(text)) || STAYED_AWAY.test(fold(text));
   const runFrom = (at: number, fits: (one: OutlineLine) => boolean): OutlineLine[] => {
     const next = lines.slice(at, at + LONGEST_LIST);
-    const end = next.findIndex((one) => one.level > 0 || one.part.kind === 'table' || titles.has(one.text) || one.depth < (next[0]?.depth ?? 0) || !fits(one));
+    const end = next.findIndex(
+      (one) =>
+        one.level > 0 ||
+        one.part.kind === 'table' ||
+        titles.has(one.text) ||
+        one.depth < (next[0]?.depth ?? 0) ||
+        !fits(one),
+    );
     return next.slice(0, end < 0 ? undefined : end);
   };
   lines.forEach((one, at) => {
@@ -82,11 +90,12 @@ export function compareAttendance(
         !/^(?:scribe|chair|agenda|minutes|notes)/i.test(next.text) &&
         (one.depth === 0 || next.depth > one.depth);
       const list = beside.trim() ? [one] : runFrom(at + 1, isList);
-      const missing = list.filter((entry) =>
-        namesIn(entry === one ? beside : entry.text).some(
-          lacks(isAbsent && !CAME.test(fold(label)) ? absent : listed),
-        ),
-      );
+      const own = isAbsent && !CAME.test(fold(label)) ? absent : listed;
+      const missing = list.filter((entry) => {
+        const names = namesIn(entry === one ? beside : entry.text);
+        // Several names may have ended up in somebody's remark.
+        return names.some(lacks(own)) || (entry === one && names.filter(lacks(named)).length > 2);
+      });
       // Without a list below it, the label itself is all that shows where the names are.
       const below = list.length === 0 && present === 0 && !isAbsent ? runFrom(at + 1, () => true) : [];
       const isPeopled = below.slice(0, 6).filter(({ text }) => /\p{Lu}\p{Ll}+ \p{Lu}\p{Ll}+|@\w/u.test(text));
@@ -106,8 +115,10 @@ export function compareAttendance(
       if (names.filter(lacks(known('attendee', 'guest', 'absent', 'named'))).length > 2) ask(false, run);
       // "Those present were Ann Lee and Bo Ek."
       const [before = '', ...after] = fold(one.text.slice(0, 400)).split(CAME);
-      const isTold = after.length > 0 && wordsOf(before).length < 6 && !/\b(?:to|will|must|should|please)\b/.test(before);
-      const capitals = one.text.slice(before.length).match(/(?<=(?:,| and| und| et| y) )\p{Lu}\p{Ll}+/gu) ?? [];
+      const isTold =
+        after.length > 0 && wordsOf(before).length < 6 && !/\b(?:to|will|must|should|please)\b/.test(before);
+      const capitals =
+        one.text.slice(before.length).match(/(?<=(?:,| and| und| et| y) )\p{Lu}\p{Ll}+/gu) ?? [];
       if (isTold && capitals.some(lacks(listed))) ask(false, [one]);
     }
   });
@@ -133,6 +144,7 @@ export function findOddNames(
     const isOdd =
       (!ROLE.test(name) && NO_PERSON.test(name)) ||
       ORGANISATION.test(name) ||
+      NOBODY.test(name) ||
       (isCapitalised && endsInWord(name));
     if (!isOdd || said.has(name)) continue;
     const line = source.find(({ text }) => text.includes(name))?.line ?? null;

@@ -56,6 +56,10 @@ describe.each<[string, [text: string, finding: string][]]>([
   [
     'a topic that stayed text',
     [
+      [
+        `${HEAD + TOPICS}## Shed\n\n- Hose #4\n  - It drips.\n- Gate #5\n  - It sticks.`,
+        'unreadTopic: Gate #5',
+      ],
       [`${HEAD + TOPICS}## Further topics\n\n- Hose\n- Gate`, 'unreadTopic: Gate'],
       [`${PLAN}## Agenda\n\n1. Compost\n2. Small items\n   - Hose\n   - Gate`, 'unreadTopic: Hose'],
     ],
@@ -72,6 +76,8 @@ describe.each<[string, [text: string, finding: string][]]>([
   [
     'a presenter',
     [
+      [`${PLAN}## Agenda\n\n- Compost - Una\n- Fence - Tor`, 'nameInTitle: Fence - Tor'],
+      [`${HEAD + TOPICS}## **Per Dahl** New hose`, 'nameInTitle: Per Dahl New hose'],
       [`${PLAN}## Agenda\n\n- Compost (una)\n- Fence (tor)`, 'nameInTitle: Fence (tor)'],
       [`${PLAN}## Agenda\n\n- Compost, Una Berg\n- Fence, Tor Lund`, 'nameInTitle: Compost, Una Berg'],
       [`${PLAN}## Agenda\n\n- Compost\n- Fence / @tlund`, 'nameInTitle: Fence / @tlund'],
@@ -86,6 +92,7 @@ describe.each<[string, [text: string, finding: string][]]>([
         `${HEAD + TOPICS}Two posts rot, hence TODO buy more`,
         'unreadAction: Two posts rot, hence TODO buy more',
       ],
+      [`${HEAD + TOPICS}Buy six posts -> Per`, 'unreadAction: Buy six posts -> Per'],
       [`${HEAD + TOPICS}Consensus -> oak posts`, 'unreadDecisions: Consensus -> oak posts'],
     ],
   ],
