@@ -192,7 +192,9 @@ function isDetail(item: ItemDraft, words: readonly string[], isEdge: boolean): b
   const label = wordsOf(title.split(': ', 1)[0] ?? '').filter((word) => !FILLER.test(word));
   const isKnown = (word: string): boolean => DETAIL.test(word) || WRAPPER.test(word);
   const text = linesOfItem(item).filter((one) => one.text !== '');
-  const isDated = findDates(title).length > 0 || findDates(`1 ${title}`)[0]?.length === title.length + 2;
+  // "April 2026" is a date too.
+  const month = `1 ${title.replace(/^\p{L}+day,? /u, '')}`;
+  const isDated = findDates(title).length > 0 || findDates(month)[0]?.length === month.length;
   const beside = findDates(title).length > 0 ? withoutDates(title).replace(/\p{L}+(?:day|tag)\b/u, '') : '';
   return (
     (label.some((word) => DETAIL.test(word)) && label.every(isKnown)) ||
