@@ -17,8 +17,8 @@ const LIVE = lazyCode(async () => {
   return LiveEditor;
 });
 
-/** Fetch the editor before a text is shown. Only `loadEditor` tells how that went. */
-export const { preload: preloadEditor, fetch: loadEditor } = LIVE;
+/** Fetches the editor before a text is shown. */
+export const loadEditor = LIVE.fetch;
 
 export function TextEditor(props: TextEditorProps) {
   const still = <Still {...props} />;

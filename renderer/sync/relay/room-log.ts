@@ -137,13 +137,15 @@ export function openRoomLog(
   async function deliver(records: readonly SignedRecord[], through: Cursor): Promise<void> {
     const entries: LogEntry[] = [];
     let sliceStart = performance.now();
-    for (const record of records) {
+    for (let at = 0; at < records.length; at += MAX_READ_AHEAD) {
       if (listeners.size === 0) return;
       if (performance.now() - sliceStart > SLICE_MS) {
         await new Promise((resolve) => setTimeout(resolve));
         sliceStart = performance.now();
       }
-      entries.push(await (readAhead.get(record) ?? read(record)));
+      // Each check is a round trip to another thread.
+      const group = records.slice(at, at + MAX_READ_AHEAD);
+      entries.push(...(await Promise.all(group.map((record) => readAhead.get(record) ?? read(record)))));
     }
     for (const listener of listeners) listener.onEntries?.(entries, through);
   }
