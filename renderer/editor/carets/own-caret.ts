@@ -4,6 +4,7 @@ import { Plugin } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import { debounce } from '../../../shared/base/debounce.ts';
 import { equalBytes } from '../../../shared/base/equal-bytes.ts';
+import { isInWord } from '../binding/sync-state.ts';
 import { isForeign, readEnds } from './caret-positions.ts';
 import type { CaretEnds, CaretSource } from './caret-source.ts';
 
@@ -22,6 +23,8 @@ export function ownCaret(source: CaretSource): Plugin {
           const { doc, selection } = view.state;
           const written = doc !== before.doc;
           if (written && !isForeign(view.state)) teller.typed();
+          // The caret is tied to what follows it, so a word's letters do not move it.
+          if (isInWord(view.state)) return;
           // What others write may move the caret against its neighbours, too.
           if (view.hasFocus() && (written || !selection.eq(before.selection))) teller.soon();
         },
