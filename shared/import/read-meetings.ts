@@ -175,7 +175,7 @@ function place(
   const head = text ? findTitle({ ...page, parts: text.head }, name) : titled;
   return {
     ...head,
-    parts: [...placeParts(head.parts, report, page.isOwn), ...ways],
+    parts: [...placeParts(head.parts, head.title, report, page.isOwn), ...ways],
     lines: text?.lines ?? [],
   };
 }

@@ -129,11 +129,14 @@ export function doubtAttendees({ people }: MeetingRecord, lines: readonly Line[]
     ].flat(),
   );
   const lineOf = (name: string) => lines.find(({ text }) => text.includes(name))?.line;
+  // "Ann, Lee" may be one person. On two lines of a list, they are two.
+  const isSplit = (name: string, i: number): boolean =>
+    isShort[i + 1] === true && lines.some(({ text }) => text.includes(`${name}, ${names[i + 1]}`));
   for (const [i, name] of names.slice(0, 200).entries())
     if (
       isJoined(name) ||
       (hasSurnames && unsure.includes(name)) ||
-      (hasSurnames && isShort[i] && (isShort[i + 1] || isOffice(name)))
+      (hasSurnames && isShort[i] && (isSplit(name, i) || isOffice(name)))
     )
       warn('import.finding.oddName', name, lineOf(name));
   for (const { name, remark } of people.filter(({ kind }) => kind !== 'named').slice(0, 200)) {

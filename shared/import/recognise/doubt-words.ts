@@ -65,11 +65,13 @@ export const LABEL: RegExp =
   /^\p{Lu}[\p{L}'’]{2,20}(?: [\p{L}&'’]{1,20}){0,2} ?:$|^(?!ATTEST|MOTION|CARRIED|PASSED|APPROVED)\p{Lu}{4}[\p{Lu} &'’]{0,40}$/u;
 /** Often without text. */
 export const FORMALITY: RegExp =
-  /order|open|welcome|agenda|adjourn|introduc|note.?tak|minutes approv|clos|other|aob|begru|sonstig|divers|varios/;
+  /order|open|welcome|agenda|adjourn|introduc|note.?tak|minutes approv|approv.*minutes|clos|other|aob|begru|sonstig|divers|varios/;
 export const DETAIL: RegExp =
   /^(?:start|end|finish|time|date|venue|location|place|room|next meeting|beginn|ende|ort|datum|lieu|heure|lugar|hora|fecha)\b[^:]{0,12}: ?\S|: \d{1,3}$|^protokollant|^(?:attendees|visitors|present|meeting)(?: \(.*\))?$|\bseconded\b|^meeting minutes\b.*\d{4}$/;
+/** "Present: 14" and "40 participants online" name nobody. */
+export const HEADCOUNT: RegExp = /^(?:[^:]*: |(?=\d+(?:ish|\+)? \p{Ll}))\d(?!.*\p{Lu})/u;
 export const MORE_PEOPLE: RegExp =
-  /^(?!to |.*: \d+$)(?:\S+ ){0,2}(?:attendees|(?:directors|trustees|observers)(?=$)|attendance|participants|rol[le] call|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
+  /^(?!to )(?:\S+ ){0,2}(?:attendees|(?:directors|trustees|observers)(?=$)|attendance|participants|rol[le] call|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
 /** A whole label that says no more than that people came. */
 export const GATHERING: RegExp =
   /^(?:(?:a?round|at) the table|(?:the )?(?:crew|gang|folks|people)|on (?:deck|hand)|(?:who (?:is |was )?)?(?:t?here|came)|with us|(?:mit )?dabei|am tisch|(?:in der )?runde|autour de la table|(?:etaient )?la|en la mesa|estuvieron|vinieron)$/;
@@ -88,5 +90,8 @@ export const ODD_NAME: RegExp =
 /** A title that any minutes could have. */
 export const ANY_MINUTES: RegExp =
   /^(?:\P{L}|\b(?:meeting|minutes|notes|log|of|for|from|the|on|protokoll|sitzung|vom|compte|rendu|reunion|du|de|acta)\b)*$/u;
+/** A file's name that makes no fair title. */
+export const NO_NAME: RegExp =
+  /^(?:readme|index|untitled|(?:new )?doc(?:ument)?|dokument|scan|file|text)?[\s_-]*\d{0,5}$/i;
 export const ODD_TITLE: RegExp =
   /\.(?:docx?|odt|rtf|pdf|txt|html?|md)$|^[%#=*]+ |^#+(?![#\w-]+:|\d{1,3}\b)|^[<{`]|:$| (?:of|the|de|der)$| (?:was|were) |\btemplate\b|minutes,? (?:approved|adopted)|^\w+ = |^(?:untitled|page \d|microsoft word)|^(?:chair\w*|secretary|present|date|time|location|vorsitz|datum|lieu|fecha|lugar) ?:/i;

@@ -93,9 +93,11 @@ export function reportDoubts(
     warn('import.finding.longTopic', items[isLopsided ? sizes.indexOf(most) : 0]?.title);
   else if (isMinutes && topics.length === 1) warn('import.finding.oneTopic', topics[0]);
   if (!placed.corrected?.title) doubtTitle(placed, isMinutes, warn);
+  if (!words.NO_NAME.test(placed.title))
+    report.soften(({ reason }) => reason.key === 'import.finding.noTitle');
 
   const lists = bodyLines(page.parts.filter((part) => part.kind === 'text')).filter(
-    (line) => labelOf(line)?.zone === 'attendees',
+    (line) => labelOf(line)?.zone === 'attendees' && !words.HEADCOUNT.test(textOf(line.nodes)),
   );
   const repeated = lists.find((line, i) => i > 0 && labelOf(line)?.name === labelOf(lists[0] ?? line)?.name);
   if (repeated && record.days.length === 1)
@@ -231,7 +233,8 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
     const isOwners = column === 'name' && part.kind === 'table' && findHeader(part)?.includes('topic');
     const unread = column && UNREAD_COLUMNS[isOwners ? 'assignee' : column];
     if (unread) warn(unread, text, line);
-    const isRoll = words.MORE_PEOPLE.test(key) && lines[i + 1]?.zone !== 'attendees';
+    const isRoll =
+      words.MORE_PEOPLE.test(key) && !words.HEADCOUNT.test(key) && lines[i + 1]?.zone !== 'attendees';
     const isNew = (): boolean =>
       text
         .replace(/^[^:]*: /, '')
@@ -239,7 +242,7 @@ function reportLines(lines: Line[], record: MeetingRecord, topics: string[], has
         .some((word) => !known.has(word));
     const isNames = isRoll
       ? !known.has(text.split(' ').at(-1) ?? '')
-      : followsList && words.NAMES.test(text) && isNew();
+      : followsList && words.NAMES.test(text) && !zoneOf(text) && isNew();
     const isTitle =
       (goesOn && (isCounted || !isOutlined)) ||
       /^\d\d?[.)] \p{Lu}{4,} \p{Lu}{2}/u.test(text) ||

@@ -24,7 +24,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   scribe:
     'protokollfuhrung|protokollfuhrer|protokollant|protokollantin|schriftfuhrer|schriftfuhrerin|secretaire|secretaire de seance|secretario|secretaria|notes by',
   agenda:
-    'new topics|main topics|topics for discussion|items for discussion|topics discussed|tagesordnung|themen|programm|ordre du jour|orden del dia|temas|programa|meeting summary|agenda topics|tagesordnungspunkte',
+    'new topics|main topics|topics for discussion|items for discussion|topics discussed|tagesordnung|themen|programm|ordre du jour|orden del dia|temas|programa|meeting summary|agenda topics|tagesordnungspunkte|tops',
   minutes: 'protokoll|compte rendu|compte-rendu|proces-verbal|acta|desarrollo|desarrollo de la reunion',
   notes: 'notizen|anmerkungen|bemerkungen|remarques|notas|observaciones',
   'action items':

@@ -10,7 +10,7 @@ const HEADINGS = [
   ],
   [
     'date',
-    /^(?:meeting )?(?:dates?|times?)(?: ?(?:&|and|\/) ?(?:dates?|times?))?$|^when$|^date\/time$|^(?:(?:date|time|when),? ?){1,2}(?:&|and|\/) ?(?:location|place|venue|where)$/,
+    /^(?:meeting )?(?:dates?|times?)(?: ?(?:&|and|\/) ?(?:dates?|times?))?$|^when$|^date\/time$|^(?:(?:date|time|when),? ?){1,2}(?:&|and|\/) ?(?:location|place|venue|where)$|^(?:location|place|venue) (?:&|and) (?:date|time)$/,
   ],
   ['place', /^(?:meeting )?(?:location|place|venue|room|where|address)s?$/],
   [
@@ -43,7 +43,7 @@ const HEADINGS = [
   ],
   [
     'agenda',
-    /^(?:(?:draft |proposed |meeting |call |tentative |provisional |preliminary |today['’]s )*agenda(?: items?)?(?: ?(?:and|&|\/|\+) ?(?:minutes|notes))?|programme|program|schedule|timetable|discussion topics|topics|discussion items|items)$/,
+    /^(?:(?:draft |proposed |meeting |call |tentative |provisional |preliminary |today['’]s )*agenda(?: items?)?(?: ?(?:and|&|\/|\+) ?(?:minutes|notes))?|programme|program|schedule|timetable|discussion topics|topics|topic list|discussion items|items)$/,
   ],
   [
     'attachments',

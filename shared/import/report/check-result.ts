@@ -49,6 +49,6 @@ export function checkResult(
   compareAttendance(record, lines, topics, report);
   findOddNames(record, lines, report);
   findRepeatedActions(record, report);
-  softenProse(record, placed, report);
+  softenProse(report);
   compareOutcomes(record, written, isMinutes, report);
 }

@@ -40,6 +40,7 @@ const ONLY_LENGTH = new RegExp(
   String.raw`^(?:\p{L}[\p{L} ]{0,20}: ?)?[^\p{L}\d]{0,4}${AMOUNT}\P{L}{0,3}$`,
   'u',
 );
+const OPENS_WITH_LENGTH = new RegExp(String.raw`^[^\p{L}\d]{0,4}${AMOUNT}\)?(?::| [–—-]) \S`, 'u');
 const CLOCK = /(?<![\d:./])(?:[01]?\d|2[0-3])(?::[0-5]\d(?![\d:])|(?:\.[0-5]\d)? ?[ap]\.?m\b)/i;
 const CUT_OFF =
   / (?:the|an?|of|and|or|with|for|und|der|die|des|für|von|zu[mr]?|über|et|de|du|y|[/&])$|\([^)…]*$/;
@@ -62,12 +63,15 @@ export function compareItems(
     source.isPerson,
     report,
   );
+  // Several titles of an agenda that end like "(10)" give their minutes.
+  const counted = source.isMinutes ? [] : items.filter(({ title }) => /\(\d\d?\)$/.test(title));
   for (const item of items) {
     const { draft, duration } = item;
     const title = item.title.slice(0, 300).replace(/https?:\S+/g, '');
     // "Minutes of 12 May, 7pm" is about another meeting.
     const isUndated = findDates(title).length === 0;
-    if (!duration && isUndated && LENGTH.test(title)) find('duration', item, 'import.finding.lengthInTitle');
+    const hasLength = LENGTH.test(title) || (counted.length > 1 && counted.includes(item));
+    if (!duration && isUndated && hasLength) find('duration', item, 'import.finding.lengthInTitle');
     else if (draft.start === null && isUndated && !source.isMinutes && CLOCK.test(title))
       find('time', item, 'import.finding.timeInTitle');
     const lines = linesOfItem(draft);
@@ -84,7 +88,10 @@ export function compareItems(
     const timed = (duration ? [] : lines).filter(
       ({ text }) => isPlanned(text) && (!source.isMinutes || readAgendaLine(text).duration !== ''),
     );
-    for (const { line, text } of timed.length > 1 ? timed : [])
+    const peers = lines.filter(
+      ({ text, depth }) => depth === 0 && !source.isMinutes && OPENS_WITH_LENGTH.test(text),
+    );
+    for (const { line, text } of timed.length > 1 ? timed : peers)
       report.find('structure', line, text, { key: 'import.finding.unreadTopic' });
   }
 }

@@ -2,16 +2,15 @@
 
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { collectRegisters, linesIn, plainText } from '../../domain/registers/registers.ts';
-import { markerOf, NO_OUTCOME } from '../../grammar/markers.ts';
+import { NO_OUTCOME } from '../../grammar/markers.ts';
+import { isPersonal } from '../../grammar/names.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import type { RichBlock } from '../../text/rich-text.ts';
+import { TASK_HEADING } from '../recognise/doubt-words.ts';
 import { fold, labelKey } from '../recognise/label-key.ts';
-import type { PlacedPage } from '../recognise/placed-part.ts';
-import { zoneOf } from '../recognise/vocabulary.ts';
-import { contains } from '../tree/html-text.ts';
-import { nodesOfPart } from '../tree/line-ids.ts';
+import { columnOf, zoneOf } from '../recognise/vocabulary.ts';
 import { isQuestion, type ReportDraft, type WrittenLine } from './fidelity-report.ts';
-import { linesOfParts, wordsOf } from './written-lines.ts';
+import { wordsOf } from './written-lines.ts';
 
 /** A short label that has one of these words. */
 const LABELS: readonly (readonly [MessageKey, RegExp])[] = [
@@ -24,11 +23,11 @@ const LABELS: readonly (readonly [MessageKey, RegExp])[] = [
     /^(?:\S+ )?(?:decisions?|decided|resolutions?|resolved|agreed|agreements?|consensus|conclusions?|motions?|approved|votes?|voting|beschluss(?:e)?|entscheidung(?:en)?|antrag|abstimmung(?:en)?|(?:abstimmungs)ergebnis|votacion(?:es)?|acuerd(?:os?|an))(?: (?:made|taken|reached|results?|passed|carried)| ?#?[\d/-]+)?$/,
   ],
 ];
-/** A marker anywhere in a line: in capitals, in brackets, after "#" or "@", with a colon, or an arrow to a name. */
+/** A marker anywhere in a line: in capitals, in brackets, after "#" or "@", or with a colon. */
 const MARKERS: readonly (readonly [MessageKey, RegExp])[] = [
   [
     'import.finding.unreadAction',
-    /\b(?:ACTION|TO-?DO)\b(?! ITEMS)|[[(#@](?:[Aa]ction|[Tt]o-?[Dd]o|AI(?=[\]:])|AP\b)(?!\w)|[^\p{L}\s] ?(?:Action(?: [Ii]tem)?|To-?[Dd]o|AI) ?:|^\[[ xX]?\] |(?:->|=>|→) ?@?\p{Lu}\p{Ll}+(?:(?:\/|, | & )\p{Lu}\p{Ll}+){0,3}$/u,
+    /\b(?<!\bto )(?:ACTION|TO-?DO)\b(?! ITEMS)|[[(#@](?:[Aa]ction|[Tt]o-?[Dd]o|AI(?=[\]:])|AP\b)(?!\w)|[^\p{L}\s] ?(?:Action(?: [Ii]tem)?|To-?[Dd]o|AI) ?:|^\[[ xX]?\] /u,
   ],
   [
     'import.finding.unreadDecision',
@@ -39,17 +38,20 @@ const MARKERS: readonly (readonly [MessageKey, RegExp])[] = [
 const EARLIER = /\b(?:review\w*|previous|last|past|old|prior|open|outstanding|pending|status|no|github)\b/;
 /** "For: 7", "Contre : 0" */
 const TALLY = /^(?:for|in favou?r|ayes?|yes|yeas?|ja|dafur|pour|a favor)(?:[ -]\p{L}+)? ?: ?\d{1,4}\b/u;
-const OFFICE = /^(?:chair\w*|clerk|secretary|treasurer|president)$/;
+/** "Buy posts -> Ann", but not "Home -> Meetings". */
+const ARROW = /(?:->|=>|→) ?@?(\p{Lu}\p{Ll}+)(?:(?:\/|, | & )\p{Lu}\p{Ll}+){0,3}$/u;
 const VOTED =
-  /\b(?:vot|motion|moved|second|carri|unanim|favou?r|resolv|consensus|einstimm|mehrheit|beschl|angenomm|adopt|aprob|acuerd|acord)/;
-/** A sentence that tells what the meeting itself settled. */
-const JOINTLY =
-  /^(?:\S+ ){0,5}(?:we|all|everyone|it was|was|were|board|council|committee|members|group|team|cllrs|councillors) (?:ha(?:s|ve|d) |then |also |all |\w+ly ){0,2}(?:agree|decide|approve|accept|elect|appoint|ratif)|^(?:agreed|decided|approved|conclusion)/;
+  /\b(?:voted|motions?\b|moved|seconded|carrie[ds]|unanim|favou?r(?! of)|resolved that|m\/?s\/?c\b|einstimm|mehrheitl|beschl|angenomm|adopte(?!d)|se aprueba|se acuerda)|(?:^|was |council |board |committee )resolved|^\W*(?:approved|accepted|adopted|passed)\W*$/;
 const MOST_FINDINGS = 50;
 
 function keyFor(label: string): MessageKey | undefined {
   const words = labelKey(label);
   return EARLIER.test(words) ? undefined : LABELS.find(([, pattern]) => pattern.test(words))?.[0];
+}
+
+function markerIn(text: string): MessageKey | undefined {
+  const [key] = MARKERS.find(([, marker]) => marker.test(text)) ?? [];
+  return key ?? (isPersonal(ARROW.exec(text)?.[1] ?? '') ? 'import.finding.unreadAction' : undefined);
 }
 
 /** The lines of a text in reading order. An action item, decision or motion is `null`. */
@@ -108,7 +110,7 @@ export function compareOutcomes(
       const next = lines[i + 1];
       const isFilled = beside ? saysSomething(beside) : saysSomething(next) && !zoneOf(next ?? '');
       const key = isFilled && keyFor(label);
-      const marked = text.split(' ').length > 3 && MARKERS.find(([, marker]) => marker.test(text))?.[0];
+      const marked = text.split(' ').length > 3 && markerIn(text);
       // A decision's vote is written beside it.
       if (key && !(hasOutcomes && /vot|stimm|antrag|motion|approv/i.test(label))) find(key, text, next);
       else if (marked && !(hasOutcomes && /MOTION|CARRIED/.test(text))) find(marked, text);
@@ -118,31 +120,13 @@ export function compareOutcomes(
   }
 }
 
-/**
- * Prose that sounds like a task is only told where the author marks action items, and did not mark this one, or where it names
- * none of the people who are listed. The same goes for prose that sounds like a decision, unless it tells of a vote, or of what
- * the meeting settled.
- */
-export function softenProse(record: MeetingRecord, { page, parts }: PlacedPage, report: ReportDraft): void {
-  // What the user marks in the review leaves the other lines open.
-  const hasMarked =
-    collectRegisters(record).actions.length > 0 &&
-    (parts.some(({ zone, part }) => zone === 'actions' && !part.corrected) ||
-      linesOfParts(page.parts).some(
-        ({ text }) => markerOf(text)?.kind === 'action' || zoneOf(text) === 'actions',
-      ) ||
-      page.parts.flatMap(nodesOfPart).some((node) => contains(node, ({ tag }) => tag === 'input')));
-  const names = new Set(record.people.flatMap(({ name }) => wordsOf(name)));
-  const isListed = record.people.filter(({ kind }) => kind === 'attendee').length > 1;
-  const labelled = (text: string): boolean => MARKERS.some(([, marker]) => marker.test(text));
-  report.soften(({ reason, text }) => {
-    if (reason.key === 'import.finding.unreadDecision')
-      return (
-        text.split(' ').length > 4 && !labelled(text) && !VOTED.test(fold(text)) && !JOINTLY.test(fold(text))
-      );
-    const words = reason.key === 'import.finding.unreadAction' ? wordsOf(text) : [];
-    if (words.length < 4 || /\b(?:action|to-?do)/i.test(text)) return false;
-    return hasMarked || (isListed && !words.some((word) => names.has(word) || OFFICE.test(word)));
+/** Prose that sounds like a task or a decision is only told. A label, a marker, a bare verdict, a motion or a vote is asked about. */
+export function softenProse(report: ReportDraft): void {
+  report.soften(({ reason: { key }, text }) => {
+    const words = fold(text);
+    if (markerIn(text) || keyFor(text.split(':', 1)[0] ?? '') || TASK_HEADING.test(words)) return false;
+    if (key === 'import.finding.unreadAction') return !columnOf(text);
+    return key === 'import.finding.unreadDecision' && !columnOf(text) && !VOTED.test(words);
   });
 }
 

@@ -7,6 +7,7 @@ import type { MessageKey } from '../../i18n/message.ts';
 import type { BlockDraft, ItemDraft } from '../recognise/agenda/agenda-draft.ts';
 import { OTHER_MEETING } from '../recognise/dates/date-candidates.ts';
 import { fold } from '../recognise/label-key.ts';
+import { namesDetail, ownWords, ROSTER, WRAPPER } from '../recognise/outline/non-topics.ts';
 import type { PlacedPage } from '../recognise/placed-part.ts';
 import { contains } from '../tree/html-text.ts';
 import type { ItemSource } from './compare-items.ts';
@@ -14,31 +15,13 @@ import { isQuestion, type ReportDraft } from './fidelity-report.ts';
 import { isCorrected, linesOfItem, type OutlineLine, wordsOf } from './written-lines.ts';
 
 const MOST_ITEMS = 200;
-const anyOf = (words: string): RegExp => new RegExp(`^(?:${words.replaceAll(' ', '|')})$`);
 
 const AGENDA = /\b(?:agenda|tagesordnung\w*|ordre du jour|orden del dia)\b(?!\+)/;
 /** An item that deals with the agenda, or the agenda of another day. */
 const ABOUT_AGENDA =
   /review|bash|consent|future|addition|change|amend|accept|agree|genehmig|feststell|aproba/;
-/** A title that consists of these and of `FILLER` is about the call or the page, and not about the meeting's business. */
-const DETAIL = anyOf(
-  'links? resources references? recordings? transcripts? footnotes materials? reading logistics details info\\w* instructions ' +
-    'dial\\w* zoom webex join\\w* regist\\w+ location venue place times? dates? when where attend\\w+ participa\\w+ present ' +
-    'absent regrets chairs? scribes? (?:note)?takers? facilitators? moderators? contents conduct antitrust licen[sc]e copyright ' +
-    'guidelines etiquette disclaimer template chat queue about contact navigation search legend appendix attachments? ' +
-    'signatures? roles? ort zeit datum anwesen\\w+ teiln\\w+ unterschrift\\w* lieu heure liens lugar fecha hora enlaces',
-);
-/** A title that consists of these and of `FILLER` only groups the topics. */
-const WRAPPER = anyOf(
-  'agenda topics? items? notes? minutes discussions? summary overview log protokoll themen tops tagesordnung ordre sujets orden temas acta',
-);
 /** With one of these, even a numbered title may only group the topics: "3. Other topics". */
-const GROUPS = anyOf('topics items discussions themen sujets temas');
-const FILLER = anyOf(
-  'the an? of and or to for in on at by our this us how s meetings? calls? video audio conference useful important quick ' +
-    'related general main new raw full detailed today code policy notice statement list table remote online page ' +
-    'group und der die de du des del la le el et y jour dia sitzung reunion \\d+',
-);
+const GROUPS = /^(?:topics|items|discussions|themen|sujets|temas)$/;
 const GATHERING = /meeting|minutes|agenda|\bcall\b|telecon|sitzung|versammlung|protokoll|reunion|assembl/;
 /** Most meetings have these without listing them. */
 const USUAL =
@@ -49,9 +32,7 @@ const NUMBERED =
 /** Whether most of the shorter title's words begin like words of the other. */
 function isAlike(one: string, other: string): boolean {
   const [few = [], many = []] = [one, other]
-    .map((title) =>
-      wordsOf(title.slice(0, 200)).flatMap((word) => (FILLER.test(word) ? [] : word.slice(0, 5))),
-    )
+    .map((title) => ownWords(title.slice(0, 200)).map((word) => word.slice(0, 5)))
     .sort((a, b) => a.length - b.length);
   return few.filter((word) => many.includes(word)).length * 3 >= Math.max(few.length * 2, 1) || one === other;
 }
@@ -145,7 +126,7 @@ export function compareOutline(
     )
       find('import.finding.outsideAgenda', line, title);
     if (item.presenters.length > 0) continue;
-    const words = wordsOf(title).filter((word) => !FILLER.test(word));
+    const words = ownWords(title);
     const children = childrenOf(lines, at, true);
     const isVouched = item.isCounted || entries.includes(own);
     const isGeneric = words.length > 0 && words.every((word) => WRAPPER.test(word)) && !/\d/.test(title);
@@ -189,15 +170,14 @@ export function compareOutline(
 function isDetail(item: ItemDraft, words: readonly string[], isEdge: boolean): boolean {
   const title = item.title.slice(0, 200);
   if (OTHER_MEETING.test(title)) return false;
-  const label = wordsOf(title.split(': ', 1)[0] ?? '').filter((word) => !FILLER.test(word));
-  const isKnown = (word: string): boolean => DETAIL.test(word) || WRAPPER.test(word);
   const text = linesOfItem(item).filter((one) => one.text !== '');
   // "April 2026" is a date too.
   const month = `1 ${title.replace(/^\p{L}+day,? /u, '')}`;
   const isDated = findDates(title).length > 0 || findDates(month)[0]?.length === month.length;
   const beside = findDates(title).length > 0 ? withoutDates(title).replace(/\p{L}+(?:day|tag)\b/u, '') : '';
   return (
-    (label.some((word) => DETAIL.test(word)) && label.every(isKnown)) ||
+    namesDetail(title.split(': ', 1)[0] ?? '') ||
+    (isEdge && ROSTER.test(fold(title))) ||
     (words.length === 0 && /https?:/.test(title)) ||
     (isDated &&
       (!/\p{L}{4}/u.test(beside) || (/\d{4}/.test(title) && GATHERING.test(fold(beside)) && isEdge))) ||

@@ -3,14 +3,12 @@
 import type { MeetingRecord } from '../../domain/meeting.ts';
 import { isFullName, isPersonal, ORGANISATION, PARTICLES, ROLE } from '../../grammar/names.ts';
 import type { ItemDraft } from '../recognise/agenda/agenda-draft.ts';
+import { isPlanned } from '../recognise/agenda/item-line.ts';
 import { fold } from '../recognise/label-key.ts';
+import { CAME, STAYED_AWAY } from '../recognise/outline/non-topics.ts';
 import { isQuestion, type ReportDraft, type WrittenLine } from './fidelity-report.ts';
 import { isCorrected, type OutlineLine, wordsOf } from './written-lines.ts';
 
-const CAME =
-  /\b(?:attend\w*|present(?:s|es?)?|presen[cz]\w+|participa(?:nt\w*|ting)|rol[le] ?call|who(?:.s| is| was) here|sign.?in|guests?|observers?|visitors?|anwesen\w+|teiln\w+|gaste|asist\w+|assist(?:ent|aient))\b/;
-const STAYED_AWAY =
-  /\b(?:absen\w+|apolog\w+|regrets?|excus\w+|abwesen\w+|entschuldig\w+|ausen\w+|(?:not|non|nicht) (?:in )?(?:attend|present|anwesend)\w*)\b/;
 const NOBODY =
   /^(?:none|nobody|no|n\/?a|tb[acd]|all|everyone|others?|keine?r?|niemand|aucun|ninguno|yes|x|name|etc)$/i;
 const LONGEST_LIST = 200;
@@ -105,7 +103,7 @@ export function compareAttendance(
           key: 'import.finding.otherCount',
           values: { count: present },
         });
-    } else if (isHead && present < 2) {
+    } else if (isHead && present < 2 && !isPlanned(one.text)) {
       const isPeople = ({ text }: OutlineLine): boolean =>
         namesIn(text).some((name) => isFullName(name) || name.startsWith('@'));
       const run = runFrom(at, isPeople);

@@ -43,6 +43,7 @@ export function comparePresenters(
     // "Ann Lee New pumps" had its name in bold.
     const [lead = ''] = /^\p{Lu}\S+ \p{Lu}\S+(?= \p{Lu})/u.exec(title) ?? [];
     if (isPerson(lead)) asides.push(lead);
+    asides.push(...(/^@[\w-]+(?= )/.exec(title) ?? []));
     return { item, title, asides, tags: (title.match(TAG) ?? []).filter((tag) => !REMARK.test(tag)) };
   });
   // Capitalised words in one title may be any name. In several titles, they follow a habit of the author's.

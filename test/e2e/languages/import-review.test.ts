@@ -115,6 +115,7 @@ test('A warning is answered with one press', async () => {
   const { page } = await startTour();
   const text = 'It leaks. The quote was accepted. Bo will ring the roofer. Ann will pay. Bo will turn fifty.';
   await choose(page, { 'a.md': `# Minutes\n\n2025-03-15\n\nPresent: Ann Lee, Bo Ek\n\n## Roof\n\n${text}` });
+  await page.locator('aside summary').first().click();
   await byRole(page, 'button', 'import.markOne', { role: t('import.role.decision') }).press('Enter');
   await page.getByRole('main').getByText('The quote was accepted.').waitFor();
   await expect.poll(() => page.locator('aside:focus-within').count()).toBe(1);

@@ -108,7 +108,11 @@ test('two titles that end in a name are asked about', () => {
 
 test('a numbered minute after a motion is not taken for its vote', () => {
   const text = 'Ida moved to buy robes. Carried.\n\n4.2 Spring budget; approved, all members agreed.';
-  expect(questions(HEAD + TOPICS + text)).toEqual([expect.stringMatching(/^unreadDecision: .*approved/)]);
+  const { findings } = read(HEAD + TOPICS + text).report;
+  expect(findings.filter(({ reason }) => /Decision$|motion/.test(reason.key))).toMatchObject([
+    { text: expect.stringContaining('approved'), reason: { key: 'import.finding.unreadDecision' } },
+  ]);
+  expect(questions(HEAD + TOPICS + text)).toEqual([]);
 });
 
 test.each([
@@ -125,19 +129,23 @@ test.each([
 });
 
 test.each([
-  ['Ida will ask the school.', true],
+  ['Ida will ask the school.', false],
   ['Ida will ask the school.\n\nAction: Per to book the bus', false],
-  ['Oakby will send a brochure.', false],
+  ['We agreed that the hall is too small.', false],
+  ['The old name resolved to another page.', false],
+  ['Ida will ask the school -> Ida', true],
+  ['We voted for the blue robes.', true],
 ])('prose in %j is told, and whether it is asked is %j', (text, isAsked) => {
   const { findings } = read(HEAD + TOPICS + text).report;
-  expect(findings.filter(({ reason }) => reason.key.endsWith('unreadAction')).map(isQuestion)).toEqual([
-    isAsked,
-  ]);
+  expect(
+    findings.filter(({ reason }) => /unread(?:Action|Decision)$/.test(reason.key)).map(isQuestion),
+  ).toEqual([isAsked]);
 });
 
-test('marking one line as an action item leaves the question about another', () => {
+test('marking one line as an action item leaves the remark about another', () => {
   const corrections = [{ role: 'action', by: 'text', values: ['Ida will'] }] as const;
   const text = `${HEAD + TOPICS}Ida will ask the school.\n\nPer will book the bus.`;
   const { report } = importText('choir.md', text, { ...importOptions('UTC' as TimeZone), corrections });
-  expect(report.findings.filter(isQuestion).map(({ text }) => text)).toEqual(['Per will book the bus.']);
+  const told = report.findings.filter(({ reason }) => reason.key.endsWith('unreadAction'));
+  expect(told.map(({ text }) => text)).toEqual(['Per will book the bus.']);
 });

@@ -23,7 +23,8 @@ test('the name of a file adds no question', () => {
 });
 
 test('lines with the same doubt are one question', () => {
-  const text = '# Club minutes\n\nDate: 5 May 2025\n\n## Roof\n\nAnn will call.\n\nBo will write.';
+  const text =
+    '# Club minutes\n\nDate: 5 May 2025\n\n## Roof\n\nCall the roofer -> Ann\n\nWrite to the bank -> Bo';
   expect(questionsOf(text)).toEqual(['time-zone', 'action', 'action']);
   expect(countQuestions(importText('a.md', text).report.findings)).toBe(2);
 });

@@ -50,6 +50,8 @@ export function isPlanned(line: string): boolean {
 /** Equal for an entry of the agenda and its heading in the minutes, whatever number, time, presenter or plural each adds. */
 export function topicKey(line: string): string {
   if (line.length > LONGEST_TITLE) return line;
-  const { title } = readItemLine(line.replace(MINUTE_NUMBER, ''), { list: ANY_NUMBERING });
+  const { title } = readItemLine(line.replace(MINUTE_NUMBER, '').replace(/^\d\d?(?= \p{Lu}\D*$)/u, '$&.'), {
+    list: ANY_NUMBERING,
+  });
   return titleKey(title.replace(/(?<=.) \([^()\d]*\)$/, '')).replace(/(?<=\p{L}{4})s$/u, '') || line;
 }

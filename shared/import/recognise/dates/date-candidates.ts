@@ -22,13 +22,14 @@ interface Candidate {
 }
 
 const HELD =
-  /\b(?:held|met|meeting on|took place|convened|call(?:ed)? to order|meeting (?:was )?opened)\b|sitzung (?:vom|am)|\bfand am|\btenue\b|\bréunie?s?\b|celebrad[ao]/i;
+  /\b(?:held|met|will (?:be )?meet(?:ing)?|meeting on|took place|convened|call(?:ed)? to order|meeting (?:was )?opened)\b|sitzung (?:vom|am)|\bfand am|\btenue\b|\bréunie?s?\b|celebrad[ao]/i;
 const OWN_DATE =
   /^(?:\w{3,6}day(?=, .{6,20}\d{4} [–—-] \d)|date|datum|fecha|(?:meeting )?minutes|protokoll|compte.rendu|acta)\b.{0,60}$/i;
 const DATE_LABEL = /^(?:(?:meeting )?date|when|datum|fecha) ?:/i;
 const GATHERING =
   /\b(?:meeting|call|tele?con\w*|agenda|minutes)\b|sitzung|treffen|versammlung|r[eé]uni[oó]n/i;
 const NEXT_HEADING = /^.{0,30}\b(?:next meeting|nächste[rs]? \S+|prochaine réunion|próxima reunión):?$/i;
+const EDITED = /^\W*(?:modified|updated|edited|revised)\b/i;
 export const OTHER_MEETING: RegExp =
   /\b(?:next|last|previous|prior|due|by \d|approv|adopt|confirm|true record|nächste|letzte|prochaine|précédente|próxima|anterior)/i;
 
@@ -54,7 +55,9 @@ function heldOn({ parts, resolve }: PlacedPage, stamp: CalendarDate | null): Can
 }
 
 function inName(text: string, resolve?: ResolveDate): Candidate[] {
-  const spelled = text.replace(/(?<!\d)(20\d\d)[_ ]?(\d\d)[_ ]?(\d\d)(?!\d)/, ' $1-$2-$3 ');
+  const spelled = text
+    .replace(/(?<!\d)(20\d\d)[_ ]?(\d\d)[_ ]?(\d\d)(?!\d)/, ' $1-$2-$3 ')
+    .replace(/(?<![\d-])(\d\d)[_-](\d\d)[_-](20\d\d)(?![\d-])/, ' $1/$2/$3 ');
   const date = datesOf(spelled.replaceAll('_', ' '), resolve).first;
   return date ? [{ date, line: null, text, doubt: 'import.finding.dateFromName' }] : [];
 }
@@ -65,7 +68,7 @@ function firstLines(parts: readonly PagePart[]): { line: number; text: string }[
   const end = lines.slice(0, 12).findIndex(({ text }) => NEXT_HEADING.test(text));
   return lines
     .slice(0, end < 0 ? 12 : end)
-    .filter(({ text }) => text.length <= 400 && !OTHER_MEETING.test(text));
+    .filter(({ text }) => text.length <= 400 && !OTHER_MEETING.test(text) && !EDITED.test(text));
 }
 
 /** Among the first lines, whatever they were read as: "Date: 4 May 2026", "Minutes of 4 May 2026", or a date alone. */
@@ -189,7 +192,7 @@ export function reportOtherDates(
   // A page's clock, the day of a blog post, or that on which the minutes were signed.
   const dated = parts.find(({ zone }) => zone === 'date')?.part;
   const isPost = page.findings?.some(({ text }) => /^(?:layout: ?post|slug:)/.test(text));
-  const isStamp = isPost || (dated && /\d{4}-\d\d-\d\d[T ](?!00:00)\d\d:\d\d:/.test(partText(dated)));
+  const isStamp = isPost || (dated && /\d{4}-\d\d-\d\d[T ](?!\d\d:[03]0:00)\d\d:\d\d:/.test(partText(dated)));
   if (
     dated &&
     sources.length === 0 &&

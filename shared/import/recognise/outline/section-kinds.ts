@@ -3,8 +3,9 @@
 import { findDates } from '../../../grammar/dates.ts';
 import { itemKind } from '../../../grammar/item-kind.ts';
 import { readTime } from '../../../grammar/times.ts';
-import { isBlank, isElement, textOf } from '../../tree/html-text.ts';
+import { isBlank, isElement, isList, textOf } from '../../tree/html-text.ts';
 import type { HtmlNode } from '../../tree/html-tree.ts';
+import type { NodeLine } from '../../tree/lines.ts';
 import { type BodyPart, bodyLines, listEntries, partText, type Section } from '../../tree/sections.ts';
 import { isPlanned, topicKey } from '../agenda/item-line.ts';
 import { hasOutcome } from '../agenda/split-notes.ts';
@@ -54,6 +55,10 @@ function isAboutCall({ heading, body, children }: Section): boolean {
 /** A section such as "Recording" that has nothing but links. */
 function pointsElsewhere({ heading, body, children }: Section): boolean {
   if (children.length > 0 || !RECORDS.test(labelKey(heading.text)) || /^\d/.test(heading.text)) return false;
+  return hasOnlyLinks(body);
+}
+
+export function hasOnlyLinks(body: readonly BodyPart[]): boolean {
   const lines = bodyLines(body);
   const isLink = (node: HtmlNode): boolean =>
     isBlank([node]) || isElement(node, 'a') || (isElement(node, 'p') && node.children.every(isLink));
@@ -69,7 +74,11 @@ function fits({ heading, body, children }: Section, zone: Zone, inAgenda: boolea
     if (hasTable || (children.length > 0 && lines.length === 0)) return true;
     if (lines.length === 0) return !inAgenda && !/^\d|-in|call/i.test(heading.text);
     const entries = hasList ? lines.filter(({ listed }) => listed) : lines;
-    return entries.filter((line) => listsPeople(line) || labelOf(line)).length * 2 >= entries.length;
+    const isHandle = ({ nodes }: NodeLine): boolean => /^@[\w-]+(?: [^\s:]+){0,3}$/.test(textOf(nodes));
+    return (
+      entries.filter((line) => listsPeople(line) || labelOf(line) || isHandle(line)).length * 2 >=
+      entries.length
+    );
   }
   switch (zone) {
     case 'agenda':
@@ -137,6 +146,14 @@ export function holdsTimetable(body: readonly BodyPart[]): boolean {
 export function isTimeboxed(body: readonly BodyPart[]): boolean {
   const entries = listEntries(body);
   return entries.filter(isPlanned).length * 2 > entries.length;
+}
+
+/** A list of short titles, of which most have their notes below them. */
+export function isNestedOutline(body: readonly BodyPart[]): boolean {
+  const entries = listEntries(body);
+  const parents = bodyLines(body).filter(({ listed, nodes }) => listed && nodes.some(isList));
+  const titles = entries.filter((entry) => entry.length < 80 && !/\.$|^[^:]{1,25}: \S+ /.test(entry));
+  return parents.length > 1 && parents.length * 2 > entries.length && titles.length * 4 >= entries.length * 3;
 }
 
 /** A numbered list of short titles. */

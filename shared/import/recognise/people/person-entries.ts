@@ -115,7 +115,9 @@ export function personEntries({ nodes: written, line, listed }: NodeLine): Perso
   const linked = namesOf(nodes);
   const areLinks =
     nodes.filter((node) => isElement(node, 'a')).length > 1 && linked.rest.length + linked.notes.length === 0;
-  const pieces = isGroup ? piecesOf(members, false) : areLinks ? linked.names : piecesOf(text, listed);
+  // A box is one person's, whatever follows the name.
+  const own = listed && /^\[[ x]\] [^,]+ [^,]+,/i.test(text) ? [text] : piecesOf(text, listed);
+  const pieces = isGroup ? piecesOf(members, false) : areLinks ? linked.names : own;
   const addresses = new Map(nodes.flatMap(addressesOf));
   const entries = pieces
     .map((piece) => entryOf(piece, isMarked))

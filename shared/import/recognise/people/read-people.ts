@@ -14,6 +14,7 @@ import { linesWithin } from '../../tree/lines.ts';
 import { type PageRow, type PageTable, rowWords } from '../../tree/page.ts';
 import { bodyLines } from '../../tree/sections.ts';
 import { fold, labelKey } from '../label-key.ts';
+import { ROSTER } from '../outline/non-topics.ts';
 import type { Placed } from '../placed-part.ts';
 import { type Column, columnOf, type Zone, zoneOf } from '../vocabulary.ts';
 import type { PeopleBook, PersonFields } from './people-book.ts';
@@ -149,7 +150,9 @@ function add(entry: PersonEntry, isAway: boolean, more: PersonFields, line: numb
         ? people.meant(entry.name)
         : entry.name;
   if (people.isKnown(name)) report.read(line, entry.name, 'person');
-  const fields = { email, ...more, invited: /^invite(?:d|es)$/.test(labelKey(reading.label)) };
+  const label = labelKey(reading.label);
+  const invited = /^invite(?:d|es)$/.test(label) || (ROSTER.test(label) && entry.ticked === null);
+  const fields = { email, ...more, invited };
   // A note-taker's nickname is probably somebody who is listed already.
   const own = name.includes(' ') ? 'attendee' : 'named';
   const isExcused = EXCUSED.test(fold(`${reading.label}; ${remark}`));
