@@ -89,7 +89,7 @@ export function compareItems(
       ({ text }) => isPlanned(text) && (!source.isMinutes || readAgendaLine(text).duration !== ''),
     );
     const peers = lines.filter(
-      ({ text, depth }) => depth === 0 && !source.isMinutes && OPENS_WITH_LENGTH.test(text),
+      ({ text, depth }) => depth === 0 && (duration || !source.isMinutes) && OPENS_WITH_LENGTH.test(text),
     );
     for (const { line, text } of timed.length > 1 ? timed : peers)
       report.find('structure', line, text, { key: 'import.finding.unreadTopic' });
