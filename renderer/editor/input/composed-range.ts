@@ -28,3 +28,13 @@ export function isolate(view: EditorView, { startContainer, startOffset, endOffs
   node.deleteData(0, startOffset);
   domObserver.start();
 }
+
+/**
+ * For the first stage of a composition in the empty line at `pos`. Chromium works out where its caret goes before
+ * `compositionstart`, so it misses a line that was opened then, and ProseMirror would draw the composed text anew.
+ */
+export function selectBehindText(view: EditorView, pos: number): void {
+  const [{ node: line }, selection] = [view.domAtPos(pos), getSelection()];
+  const text = document.createTreeWalker(line, NodeFilter.SHOW_TEXT).nextNode();
+  if (text instanceof Text && selection?.focusNode !== text) selection?.collapse(text, text.length);
+}

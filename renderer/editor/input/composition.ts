@@ -11,7 +11,7 @@ import { patchDoc } from '../binding/render.ts';
 import { unconfirmedIn } from '../binding/shown.ts';
 import { isFromDocument, syncKey } from '../binding/sync-state.ts';
 import { isInline } from '../binding/writer.ts';
-import { findComposed, isolate } from './composed-range.ts';
+import { findComposed, isolate, selectBehindText } from './composed-range.ts';
 import { applyAlone, copyMeta, internalsOf } from './internals.ts';
 import { typeText } from './type-text.ts';
 
@@ -133,6 +133,7 @@ export class Composition {
     const pending = { base, content, at: $from.start() + from, release };
     this.#pending = pending;
     unconfirmedIn.set($changed.parent, { offset: from, size: content.size });
+    if (tr.before.resolve($from.pos).parent.content.size === 0) selectBehindText(this.#view, $from.pos);
     this.#view.updateState(applyAlone(this.#view.state, tr));
     if (from === to) return true;
     // What the composition replaces is deleted now, before a colleague can write into it unseen.

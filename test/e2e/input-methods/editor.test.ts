@@ -46,6 +46,17 @@ describe.each([
     expect(await sync(ana, ben)).toEqual(minutes);
   });
 
+  test('begins its own line after an arrival in a line that a colleague then writes in', async () => {
+    const [ana, ben] = await pair(method, '');
+    await ana.page.evaluate(() => void window.typist.editor.commands.arrive());
+    await ben.keys('Roof leaks');
+    await sync(ana, ben);
+    await ana.begin(word);
+    await ana.begin(word, 2);
+    await ana.finish(word);
+    expect(await sync(ana, ben)).toEqual(['Roof leaks', word]);
+  });
+
   test('does not hold up a colleague who makes its line a list', async () => {
     const [ana, ben] = await pair(method, 'Notes: ');
     await ana.begin(word);
