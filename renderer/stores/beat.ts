@@ -78,7 +78,8 @@ function gauge(pressedAt: number): void {
   // Where the task never gets its turn, the keys that overtake it tell of its wait.
   if (waitingSince !== null) noteWait();
   else {
-    waitingSince = pressedAt;
+    // A key's own way to the page counts only if it was long: a short delay is the computer's, and no beat cures it.
+    waitingSince = Math.min(performance.now(), pressedAt + LONGEST_BEAT_MS);
     setTimeout(() => {
       noteWait();
       waitingSince = null;

@@ -116,7 +116,8 @@ export function atLastItem(json: string): Uint8Array {
     agendaItems(read.value.days).findLast(({ kind, cancelled }) => kind === 'topic' && cancelled === null);
   if (!read.ok || !item) throw new Error('The meeting has no item to run');
   const doc = new Y.Doc();
-  writeRecord(doc, read.value);
+  // It is put on the disk without a register, for which Publish would wait in a series.
+  writeRecord(doc, { ...read.value, meta: { ...read.value.meta, series: '' } });
   appendRunEvent(doc, {
     id: 'start' as EventId,
     at: Date.now() as Instant,

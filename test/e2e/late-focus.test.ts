@@ -88,7 +88,9 @@ test.each([
 ] as const)('keys that follow the shortcut for %s wait for its field', async (_, chunk, keys) => {
   const deliver = await openWithout(chunk);
   await appendToMinutes(page, ' 40000');
-  const before = await minutesOf(page).textContent();
+  // Find selects the item of its first match.
+  const minutes = await minutesOf(page).elementHandle();
+  const before = await minutes?.textContent();
   await page.keyboard.press('Shift+ArrowLeft');
   await page.keyboard.press(shortcut(keys));
   await page.keyboard.type('Is thix');
@@ -99,7 +101,7 @@ test.each([
   await expect.poll(typed).toBe('Is this');
   await page.keyboard.type(' right?');
   await expect.poll(typed).toBe('Is this right?');
-  expect(await minutesOf(page).textContent()).toBe(before);
+  expect(await minutes?.textContent()).toBe(before);
   // An unsent comment would come back in the next test.
   await page.locator(':focus').fill('');
 });

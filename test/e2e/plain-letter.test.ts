@@ -19,9 +19,7 @@ let call: Call;
 let chair: Page;
 
 beforeAll(async () => {
-  // Keys seem never to have waited, so that a busy machine gives the page no beat.
-  const calm = `Object.defineProperty(KeyboardEvent.prototype, 'timeStamp', { value: 1e12 })`;
-  call = await startCall(ROOT, `(${blockTransport})('webrtc'); ${calm}`);
+  call = await startCall(ROOT, `(${blockTransport})('webrtc')`);
   chair = call.chair;
   await call.join();
   await write(chair, 'The roo');

@@ -40,6 +40,18 @@ test('a page whose tasks run within three frames of a key has no beat, even afte
   expect(await press(4, 5)).toEqual([125, 125, 125]);
 });
 
+test.each([
+  [100, false],
+  [1_000, true],
+])('keys that reach the page after %i ms give it a beat: %s', (lateMs, hasBeat) => {
+  for (let key = 0; key < 8; key += 1) {
+    keydown('a', { timeStamp: now - lateMs });
+    vi.advanceTimersByTime(0);
+    now += 125;
+  }
+  expect(beat.isBetweenBeats()).toBe(hasBeat);
+});
+
 test('a page that runs no task at all still has a beat twice a second, carried by its keys', async () => {
   await press(8, null);
   expect(await press(16, null)).toEqual([500, 500, 500]);
