@@ -3,17 +3,17 @@
 // beats (stores/beat.ts) the browser alone shows such letters, and the editor reads them together.
 //
 // An unread letter is a key that has not been delivered yet. Any other input delivers it first. If the text is redrawn
-// meanwhile, as for a colleague's edit, it is delivered straight afterwards, wherever the caret is then.
+// meanwhile, as for a colleague's edit, it is delivered straight afterwards, at the caret, unless a command has taken that elsewhere.
 
 import { Extension, isiOS } from '@tiptap/core';
-import { Plugin } from '@tiptap/pm/state';
+import { Plugin, type Transaction } from '@tiptap/pm/state';
 import type { EditorView } from '@tiptap/pm/view';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { isDeletedType } from '../../../shared/crdt/internals.ts';
 import { atBeat, isBetweenBeats, isLetterKey } from '../../stores/beat.ts';
 import { holdDraft } from '../../stores/drafts.ts';
 import { listen } from '../../stores/listen.ts';
-import { IN_WORD, sharedTextOf } from '../binding/sync-state.ts';
+import { IN_WORD, isFromDocument, sharedTextOf } from '../binding/sync-state.ts';
 import { anchorScroll } from '../scroll-anchor.ts';
 import { isChoosing } from '../typed/choice-list.ts';
 import { internalsOf } from './internals.ts';
@@ -29,6 +29,9 @@ export function wordLetters(): Extension {
   });
   return Extension.create({
     name: 'wordLetters',
+    onTransaction: ({ transaction, appendedTransactions }) => {
+      for (const tr of [transaction, ...appendedTransactions]) letters?.follow(tr);
+    },
     onDestroy: () => letters?.deliver(),
     // The keyboard of iOS replaces words without a key. Android's composes them.
     addProseMirrorPlugins: () => (isiOS() ? [] : [plugin]),
@@ -39,7 +42,13 @@ interface Unread {
   /** Where the browser puts the letters. */
   readonly node: Text;
   letters: string;
+  /** Their place in the editor's document. */
+  at: number;
+  /** The browser shows them all, and the editor knows where its caret was then. */
+  isHeld: boolean;
   isRedrawn: boolean;
+  /** A command has moved the caret away from them. */
+  isLeft: boolean;
   release?: Dispose;
 }
 
@@ -79,24 +88,42 @@ class Letters {
     const [view, unread] = [this.#view, this.#unread];
     if (!unread) return;
     this.#unread = null;
-    const { node, letters, isRedrawn, release } = unread;
     try {
       const text = sharedTextOf(view.state);
       if (view.isDestroyed || (text && isDeletedType(text))) return;
-      if (isRedrawn) {
-        typeText(view, letters);
-        return;
-      }
-      const { $head } = view.state.selection;
-      // At the edge of a link, the browser chooses another node.
-      if (getSelection()?.focusNode !== node) internalsOf(view).docView.markDirty($head.start(), $head.end());
-      offerText(view, $head.pos, letters, () => view.state.tr.insertText(letters).setMeta(IN_WORD, true));
-      // A plugin has refused them.
-      if (internalsOf(view).docView.dirty) view.updateState(view.state);
+      if (unread.isLeft) view.dispatch(view.state.tr.insertText(unread.letters, unread.at));
+      else if (unread.isRedrawn) typeText(view, unread.letters);
+      else this.#read(unread);
     } finally {
-      release?.();
+      unread.release?.();
     }
   };
+
+  follow(tr: Transaction): void {
+    if (!this.#unread) return;
+    this.#unread.at = tr.mapping.map(this.#unread.at, -1);
+    this.#unread.isLeft ||= tr.selectionSet && !isFromDocument(tr);
+  }
+
+  /** The page has the letters already. */
+  #read({ node, letters, isHeld }: Unread): void {
+    const view = this.#view;
+    const { $head } = view.state.selection;
+    const onPage = getSelection();
+    // A screen reader or a correction has selected something else since, without a key.
+    const isMoved = isHeld && onPage && !internalsOf(view).domObserver.currentSelection.eq(onPage);
+    const restore = isMoved && saveSelection();
+    // At the edge of a link, the browser chooses another node.
+    if (!isMoved && onPage?.focusNode !== node)
+      internalsOf(view).docView.markDirty($head.start(), $head.end());
+    offerText(view, $head.pos, letters, () => view.state.tr.insertText(letters).setMeta(IN_WORD, true));
+    // A plugin has refused them.
+    if (internalsOf(view).docView.dirty) view.updateState(view.state);
+    if (restore && view.hasFocus()) {
+      restore();
+      internalsOf(view).domObserver.flush();
+    }
+  }
 
   #followWord(): Dispose {
     const view = this.#view;
@@ -124,8 +151,9 @@ class Letters {
           const { inputType, data, defaultPrevented } = event;
           const letter = inputType === 'insertText' && data === this.#key && !defaultPrevented && data;
           const node = letter && this.#caretNode(letter);
-          if (node) (this.#unread ?? this.#leaveToBrowser(node)).letters += letter;
-          else if (this.#key || this.#unread) keepSelection(end);
+          const unread = node && (this.#unread ?? this.#leaveToBrowser(node));
+          if (unread) Object.assign(unread, { letters: unread.letters + letter, isHeld: false });
+          else if (this.#key || this.#unread) end();
           hide(event);
         },
         textInput: hide,
@@ -176,7 +204,14 @@ class Letters {
     const start = view.posAtDOM(node, 0);
     domObserver.stop();
     docView.markDirty(start, start + node.length);
-    this.#unread = { node, letters: '', isRedrawn: false };
+    this.#unread = {
+      node,
+      letters: '',
+      at: view.state.selection.head,
+      isHeld: false,
+      isRedrawn: false,
+      isLeft: false,
+    };
     return this.#unread;
   }
 
@@ -186,17 +221,18 @@ class Letters {
       return;
     }
     internalsOf(this.#view).domObserver.setCurSelection();
+    unread.isHeld = true;
     this.#anchor?.look();
     atBeat(this.deliver, 'letters');
     unread.release ??= holdDraft({ save: this.deliver });
   }
 }
 
-/** A correction that comes without a key has selected what it replaces. */
-function keepSelection(act: () => void): void {
-  const selection = getSelection();
-  const { anchorNode, anchorOffset = 0, focusNode, focusOffset = 0, isCollapsed } = selection ?? {};
-  act();
-  if (!isCollapsed && anchorNode?.isConnected && focusNode?.isConnected)
-    selection?.setBaseAndExtent(anchorNode, anchorOffset, focusNode, focusOffset);
+/** Returns what puts the page's selection back where it is now. */
+function saveSelection(): () => void {
+  const { anchorNode, anchorOffset = 0, focusNode, focusOffset = 0 } = getSelection() ?? {};
+  return () => {
+    if (anchorNode?.isConnected && focusNode?.isConnected)
+      getSelection()?.setBaseAndExtent(anchorNode, anchorOffset, focusNode, focusOffset);
+  };
 }

@@ -90,6 +90,16 @@ test('a correction without a key replaces the last unread letter', async () => {
   expect(await agreed(ana, ben)).toEqual(['Notes: room']);
 });
 
+test.each([
+  ['a command', () => window.typist.select('End')],
+  ['a screen reader', () => getSelection()?.selectAllChildren(document.querySelectorAll('p')[1] as Node)],
+])('unread letters stay where they were typed when %s selects other words', async (_, select) => {
+  const [ana, ben] = await inWord('Notes: ', 'End');
+  await ana.page.evaluate(select);
+  await ana.keys('Door');
+  expect(await agreed(ana, ben)).toEqual(['Notes: roof', 'Door']);
+});
+
 test('a click elsewhere leaves unread letters where they were typed', async () => {
   const [ana, ben] = await inWord('Notes: ', 'End');
   await ana.page.getByText('End').click();
