@@ -3,19 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { ROOT } from './scripts/project.ts';
 import { findHeadlessShell } from './scripts/tools.ts';
 import { findSharedTests } from './shared-tests.ts';
-import {
-  CORE_TESTS,
-  EXTENDED_TESTS,
-  FULL_BROWSER_TESTS,
-  LONG_TESTS,
-  OPT_IN_TESTS,
-  RELEASE_TESTS,
-  SCENARIO_TESTS,
-  SERIAL_TESTS,
-  SHELL_TESTS,
-  SIMULATION_TESTS,
-  SYSTEM_TESTS,
-} from './test-tiers.ts';
+import { SERIAL_RELEASE_TESTS, SHELL_TESTS, systemTests, testsNamed } from './test-tiers.ts';
 import { yWebrtcTransport } from './y-webrtc-transport.ts';
 
 // Timeouts are there to catch hangs; a busy machine must not fail a test.
@@ -38,19 +26,18 @@ const headless = { env: { QUORUM_CHROMIUM: findHeadlessShell() ?? '', QUORUM_LEA
 
 /** A file belongs to the first project that includes it. */
 const PROJECTS = [
-  { ...parallel, name: 'core', include: CORE_TESTS },
-  { ...serial, name: 'opt-in', include: OPT_IN_TESTS },
-  { ...serial, name: 'release', include: RELEASE_TESTS },
+  { ...parallel, name: 'core', include: systemTests('.core') },
+  { ...serial, name: 'nightly', include: testsNamed('.nightly') },
+  { ...serial, name: 'release', include: SERIAL_RELEASE_TESTS },
   { ...serial, name: 'shell', include: SHELL_TESTS },
-  { ...serial, ...headless, name: 'serial', include: SERIAL_TESTS },
-  { ...parallel, name: 'full-browser', include: FULL_BROWSER_TESTS },
-  { ...parallel, ...headless, name: 'extended', include: EXTENDED_TESTS },
-  { ...parallel, ...headless, name: 'slow', include: SYSTEM_TESTS },
-  { ...unit, name: 'long', include: LONG_TESTS },
-  { ...unit, name: 'scenario', include: SCENARIO_TESTS },
-  { ...unit, name: 'simulation', include: SIMULATION_TESTS },
+  { ...serial, ...headless, name: 'serial', include: systemTests('.serial') },
+  { ...parallel, name: 'full-browser', include: systemTests('.full-browser') },
+  { ...parallel, ...headless, name: 'extended', include: systemTests('.release') },
+  { ...parallel, ...headless, name: 'slow', include: systemTests() },
+  { ...unit, name: 'long', include: testsNamed('.release') },
+  { ...unit, name: 'scenario', include: testsNamed('.slow') },
   { ...unit, name: 'shared', include: findSharedTests(), isolate: false },
-  { ...unit, name: 'fast', include: ['test/**/*.test.{ts,tsx}'] },
+  { ...unit, name: 'fast', include: testsNamed('') },
 ];
 
 // Workers, relays and the command line start hundreds of times, and would compile the same sources each time.

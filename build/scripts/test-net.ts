@@ -19,7 +19,7 @@ process.exitCode = await run(bin('vitest'), [
   '--project=serial',
   '--project=release',
   '--project=slow',
-  '--project=opt-in',
+  '--project=nightly',
   ...files,
   ...wanted,
 ]);

@@ -1,5 +1,5 @@
 // Runs Vitest once, and prints what its reports say.
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { type Command, ROOT, run } from './project.ts';
@@ -20,6 +20,11 @@ interface FileReport {
   /** Why the file as a whole failed, as when it does not load. */
   readonly message: string;
   readonly assertionResults: readonly { fullName: string; failureMessages: readonly string[] | null }[];
+}
+
+interface FileTime {
+  readonly file: string;
+  readonly seconds: number;
 }
 
 export const BROKEN_RUN: Report = {
@@ -53,16 +58,31 @@ export async function runTests(
   }
 }
 
-export function printSlowestFiles(runs: readonly Report[]): void {
-  const files = runs
+/** Each file's seconds from its first test to its last, the slowest file first. */
+function timesOf(runs: readonly Report[]): readonly FileTime[] {
+  return runs
     .flatMap((report) => report.testResults ?? [])
-    .map(({ name, startTime, endTime }) => ({ name, seconds: Math.round((endTime - startTime) / 1000) }))
+    .map(({ name, startTime, endTime }) => ({
+      file: relative(ROOT, name),
+      seconds: (endTime - startTime) / 1000,
+    }))
+    .sort((a, b) => b.seconds - a.seconds);
+}
+
+export function printSlowestFiles(runs: readonly Report[]): void {
+  const slowest = timesOf(runs)
     .filter(({ seconds }) => seconds >= 3)
-    .sort((a, b) => b.seconds - a.seconds)
     .slice(0, 10);
-  if (files.length > 0) console.log('Slowest files, from first test to last:');
-  for (const { name, seconds } of files)
-    console.log(`${String(seconds).padStart(5)} s  ${relative(ROOT, name)}`);
+  if (slowest.length > 0) console.log('Slowest files, from first test to last:');
+  for (const { file, seconds } of slowest) console.log(`${seconds.toFixed(0).padStart(5)} s  ${file}`);
+}
+
+/** Writes every file's time to `dist/test-times/NAME.tsv`. */
+export function saveTimes(runs: readonly Report[], name: string): void {
+  const folder = join(ROOT, 'dist', 'test-times');
+  const lines = timesOf(runs).map(({ file, seconds }) => `${seconds.toFixed(1)}\t${file}\n`);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, `${name}.tsv`), lines.join(''));
 }
 
 /** One line each, which `.ci/run` repeats at its end. */

@@ -1,8 +1,9 @@
-// `npm test`, `test:fast`, `test:slow` and `test:release` (see build/test-tiers.ts). Ends with `N passed, N failed[, N skipped]`.
+// `npm test`, `test:fast`, `test:slow`, `test:release` and `test:nightly` (see docs/contributing.md).
+// Ends with `N passed, N failed[, N skipped]`.
 // Further arguments go to vitest. `npm test -- FILTER` looks in every tier and skips the lint and type checks.
 
 import { globSync } from 'node:fs';
-import { RELEASE_TESTS, SHELL_TESTS } from '../test-tiers.ts';
+import { SERIAL_RELEASE_TESTS, SHELL_TESTS } from '../test-tiers.ts';
 import { ensureBuild } from './build-app.ts';
 import { CHECK_STEPS, runSteps } from './check-steps.ts';
 import { bin, ROOT } from './project.ts';
@@ -10,19 +11,27 @@ import { installRecipientTools } from './recipient-tools.ts';
 import { testsOnSpareElectron } from './spare-electron.ts';
 import { ensureBrowser } from './test-browser.ts';
 import { runOnOtherPlatforms } from './test-platforms.ts';
-import { BROKEN_RUN, printFailures, printSlowestFiles, type Report, runTests } from './test-run.ts';
+import {
+  BROKEN_RUN,
+  printFailures,
+  printSlowestFiles,
+  type Report,
+  runTests,
+  saveTimes,
+} from './test-run.ts';
 import { installSlowTools, optionalTool, reportMissing } from './tools.ts';
 
 /** Tier -> its vitest projects. */
 const TIERS: Readonly<Record<string, readonly string[]>> = {
   fast: ['shared', 'fast'],
   default: ['shared', 'fast', 'core'],
-  slow: ['scenario', 'simulation', 'shell', 'full-browser', 'slow', 'serial'],
+  slow: ['scenario', 'shell', 'full-browser', 'slow', 'serial'],
   release: ['long', 'extended', 'release'],
+  nightly: ['nightly'],
 };
 /** Where a filter finds more than its tier. An empty list means every project. */
 const FILTERED: Readonly<Record<string, readonly string[]>> = {
-  fast: ['shared', 'fast', 'scenario', 'simulation', 'long'],
+  fast: ['shared', 'fast', 'scenario', 'long'],
   default: [],
   slow: [...(TIERS.slow ?? []), 'long', 'extended'],
 };
@@ -50,6 +59,7 @@ const reports = [...tierReports];
 if (tier === 'release' && isWholeTier)
   reports.push(...(await runOnOtherPlatforms(select(['shared', 'fast', 'scenario']))));
 if (isWholeTier) printSlowestFiles(reports);
+saveTimes(reports, isWholeTier ? tier : 'filtered');
 printFailures(reports);
 for (const name of failedSteps) console.log(`FAILED ${name}`);
 const sum = (count: (report: Report) => number) => reports.reduce((all, report) => all + count(report), 0);
@@ -82,10 +92,10 @@ async function runTier(): Promise<readonly Report[]> {
   if (tier === 'release') {
     // Electron's tests do not run as root, so they cannot install it.
     optionalTool(['squid'], ['squid']);
-    const [proxy, hosting] = ['test/electron/proxy.test.ts', 'test/net/hosting.test.ts'];
+    const [proxy, hosting] = ['test/electron/proxy.release.test.ts', 'test/net/hosting.release.test.ts'];
     return [
       await runTests(VITEST, select(['long', 'extended'])),
-      await runTests(VITEST, [...QUIET, ...filesOf(RELEASE_TESTS, [proxy, hosting])]),
+      await runTests(VITEST, [...QUIET, ...filesOf(SERIAL_RELEASE_TESTS, [proxy, hosting])]),
       await runTests(electron.command, [...QUIET, proxy], env),
       // The network lab needs root, and starts each Electron as a user itself.
       await runTests(VITEST, [...QUIET, hosting], env),
@@ -97,7 +107,7 @@ async function runTier(): Promise<readonly Report[]> {
     await runTests(VITEST, select(['full-browser', 'slow'])),
   ];
   // Tests that drive a window wait for much of the time, which one worker in Node fills.
-  const inNode = runTests(VITEST, [...select(['scenario', 'simulation']), '--maxWorkers=1']);
+  const inNode = runTests(VITEST, [...select(['scenario']), '--maxWorkers=1']);
   return [...(await inWindows()), await inNode, await runTests(VITEST, select(['serial']))];
 }
 

@@ -2,11 +2,20 @@ import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../build/scripts/project.ts';
 import { canShare } from '../../build/shared-tests.ts';
-import * as tiers from '../../build/test-tiers.ts';
+import { systemTests, testsNamed } from '../../build/test-tiers.ts';
 
-test('every pattern of a tier finds tests', () => {
-  const patterns = Object.values(tiers).flat();
-  expect(patterns.filter((pattern) => globSync(pattern, { cwd: ROOT }).length === 0)).toEqual([]);
+const find = (patterns: readonly string[]): string[] => globSync(patterns, { cwd: ROOT });
+
+test('a test file has only a suffix that means something in its folder', () => {
+  const system = new Set(find(systemTests()));
+  const misnamed = find(testsNamed('')).filter((file) => {
+    const suffixes = system.has(file)
+      ? /^[^.]+(?:\.(?:core|full-browser|serial|release|serial\.release|nightly))?\.test\.ts$/
+      : /^[^.]+(?:\.(?:slow|release))?\.test\.tsx?$/;
+    return !suffixes.test(file);
+  });
+  expect(system.size).toBeGreaterThan(0);
+  expect(misnamed).toEqual([]);
 });
 
 test.for([
