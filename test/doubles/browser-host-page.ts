@@ -1,4 +1,4 @@
-// A page with nothing but the browser host in it, for test/e2e/browser-host.test.ts.
+// A page with nothing but the browser host in it, for test/e2e/browser-host.full-browser.test.ts.
 
 import { createBrowserHost } from '../../renderer/platform/browser.ts';
 

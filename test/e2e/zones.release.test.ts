@@ -1,4 +1,4 @@
-// The short case of zones-tour.test.ts.
+// The short case of zones-tour.nightly.test.ts.
 import { expect, test } from 'vitest';
 import { checkZones, meetFarApart, unlabelledTimes } from './support/far-guest.ts';
 import { openView } from './support/meeting.ts';

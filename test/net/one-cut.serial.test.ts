@@ -1,4 +1,4 @@
-// The network lab's short case. cuts.test.ts has every kind and length of cut.
+// The network lab's short case. cuts.release.test.ts has every kind and length of cut.
 import { expect } from 'vitest';
 import { closedAfterEach } from './app/closed-after-each.ts';
 import { CUTS } from './app/cuts.ts';

@@ -42,7 +42,7 @@ for (const nat of GUEST_NATS) {
   );
 }
 
-// peer-recovery.test.ts has the other kinds of outage.
+// peer-recovery.release.test.ts has the other kinds of outage.
 labTest(
   'a host knows that it was dropped, and is found again behind new mappings',
   180_000,

@@ -14,7 +14,7 @@ const ROUNDS = FULL
       { size: 5, rounds: 20 },
       { size: 10, rounds: 5 },
     ]
-  : // test/e2e/mesh.test.ts starts five and ten at once, without the app around them.
+  : // test/e2e/mesh.serial.test.ts starts five and ten at once, without the app around them.
     [{ size: 2, rounds: 8 }];
 
 const open = closedAfterEach(openMeeting);

@@ -43,7 +43,7 @@ export async function untilBothTransports(peers: readonly Peer[]): Promise<void>
   for (const peer of peers) {
     await until(`${peer.name} has direct links and the relay`, HANG_MS, async () => {
       const { directLinks, serverLink } = (await peer.details()).counters;
-      // A large meeting has no full mesh. `room/crowd.test.ts` checks its spare links.
+      // A large meeting has no full mesh. `room/crowd.release.test.ts` checks its spare links.
       return (peers.length > SMALL_MEETING || directLinks === peers.length - 1) && serverLink === 1;
     });
   }

@@ -13,7 +13,7 @@ export async function startTogether(
   limit: number,
 ): Promise<readonly number[]> {
   const times: number[] = [];
-  // First words in an empty text are another matter (forks.test.ts).
+  // First words in an empty text are another matter (forks.nightly.test.ts).
   for (const peer of peers) {
     await peer.scatter(1);
     await untilEqual(peers, HANG_MS);

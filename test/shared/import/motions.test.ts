@@ -1,4 +1,4 @@
-// A decision that failed, or may have, stays text unless somebody moved it (motion-lines.test.ts).
+// A decision that failed, or may have, stays text unless somebody moved it (motion-lines.slow.test.ts).
 
 import { expect, test } from 'vitest';
 import { plainText } from '../../../shared/domain/registers/registers.ts';

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-// What a colleague's edit does to one's next key, and to one's undo. beside-random.test.ts mixes these cases.
+// What a colleague's edit does to one's next key, and to one's undo. beside-random.release.test.ts mixes these cases.
 import { GapCursor } from '@tiptap/pm/gapcursor';
 import { NodeSelection } from '@tiptap/pm/state';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';

@@ -8,7 +8,7 @@ describe.each([
   [1, 2],
   [2, 1],
 ])('D69: clients %i and %i', (...clients) => {
-  // phrase-pairs.test.ts has the other pairs.
+  // phrase-pairs.release.test.ts has the other pairs.
   testAtEveryPlace(clients, PAIRS.slice(2, 3));
 
   test.each([4, 5, 6, 7, 8, 9, 10, 11, 12])('one clicks behind the other’s first %i keys', async (late) => {
