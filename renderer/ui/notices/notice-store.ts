@@ -9,6 +9,8 @@ export interface Notices {
   readonly beforeToast: readonly NoticeKind[] | null;
   readonly area: HTMLElement | null;
   readonly isInMeeting: boolean;
+  /** The pixels that a notice takes at the bottom of the window. */
+  readonly height: number;
 }
 
 export const notices: StoreApi<Notices> = createStore<Notices>(() => ({
@@ -16,6 +18,7 @@ export const notices: StoreApi<Notices> = createStore<Notices>(() => ({
   beforeToast: null,
   area: null,
   isInMeeting: false,
+  height: 0,
 }));
 
 export function currentTurn({ pending, beforeToast, isInMeeting }: Notices): Turn {

@@ -3,30 +3,38 @@
 
 import { useLayoutEffect } from 'react';
 import { rem } from '../window-size.ts';
+import { notices } from './notice-store.ts';
 
 /** The gaps that notice.module.css and toast.module.css leave below, in rem. */
 const NOTICE_GAP = 0.5;
 const TOAST_GAP = 1.25;
 
-/** Publishes the notice's height as `--notice-h`. If it `floats`, it goes to the top while it would cover the focus. */
+/** Publishes the notice's height. If it `floats`, it goes to the top while it would cover the focus. */
 export function useFloating(area: HTMLElement | null, floats: boolean): void {
   useLayoutEffect(() => {
     if (!area) return;
-    const root = document.documentElement.style;
     const stop = watchPlace([area], (event) => {
-      if (!event) root.setProperty('--notice-h', `${area.offsetHeight}px`);
+      if (!event) notices.setState({ height: area.offsetHeight });
       if (floats) avoidFocus(area, rem(NOTICE_GAP), event);
     });
     return () => {
       stop();
-      root.removeProperty('--notice-h');
+      notices.setState({ height: 0 });
       area.removeAttribute('data-raised');
     };
   }, [area, floats]);
 }
 
+/** Gives `element` alone the notice's height as `--notice-h`. On the root, each change of it would restyle the whole page. */
+export function keepAboveNotice(element: HTMLElement | null): () => void {
+  const show = (): void => element?.style.setProperty('--notice-h', `${notices.getState().height}px`);
+  show();
+  return notices.subscribe(show);
+}
+
 /** Toasts stand above a notice in `area`, and go to the top of the view while they would cover the focus. */
 export function useFloatingToasts(region: HTMLElement | null, area: HTMLElement | null): void {
+  useLayoutEffect(() => keepAboveNotice(region), [region]);
   useLayoutEffect(() => {
     if (!region || !area) return;
     const stop = watchPlace([region, area], (event) => {

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { t } from '../../../../shared/i18n/translate.ts';
 import { requestCaret } from '../../../editor/open-minutes.ts';
 import { Button } from '../../../ui/controls/button.tsx';
+import { keepAboveNotice } from '../../../ui/notices/use-floating.ts';
 import { useRun, useRunFollowing } from '../run-context.tsx';
 import styles from './follow.module.css';
 
@@ -16,7 +17,7 @@ export function FollowButton(): ReactNode {
     requestCaret('change');
   };
   return (
-    <div className={styles.dock}>
+    <div ref={keepAboveNotice} className={styles.dock}>
       <Button variant="primary" icon={<LocateFixed size={16} />} className={styles.button} onPress={follow}>
         {t('run.follow')}
       </Button>

@@ -1,7 +1,7 @@
 // The whole meeting as one page: its title and overview, its results once it has ended, then each item as a section.
 
 import { Timer } from 'lucide-react';
-import { Fragment, type ReactNode, type RefObject, use, useMemo, useRef } from 'react';
+import { Fragment, type ReactNode, type RefObject, use, useLayoutEffect, useMemo, useRef } from 'react';
 import { agendaLines } from '../../../../shared/domain/plan/find-item.ts';
 import { isMeetingOver } from '../../../../shared/domain/run/meeting-over.ts';
 import { t } from '../../../../shared/i18n/translate.ts';
@@ -12,6 +12,7 @@ import { ResultsContext } from '../../../session/meeting/results-slot.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { PanelBoundary } from '../../../ui/error-boundaries.tsx';
+import { keepAboveNotice } from '../../../ui/notices/use-floating.ts';
 import { useStable } from '../../../ui/use-stable.ts';
 import { useFollowScroll } from '../follow/use-follow-scroll.ts';
 import page from '../item/item-page.module.css';
@@ -32,6 +33,7 @@ export function MeetingSheet(props: {
   const sheet = useRef<HTMLElement>(null);
   const distances = useDistances(props.scroller);
   useFollowScroll(sheet);
+  useLayoutEffect(() => keepAboveNotice(sheet.current), []);
   // Selecting an item re-renders only its section and that of the item before.
   const unselected = useStable({ ...run, shown: null });
   const lines = useMemo(
