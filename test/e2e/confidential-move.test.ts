@@ -23,7 +23,9 @@ const expectLines = (item: string, lines: string[], reader = chair) =>
     .toEqual(lines);
 
 async function moveOn(item: string): Promise<void> {
-  await chair.clock.fastForward(2_000);
+  // Within an item's first second, Next counts as a double click.
+  const timer = chair.getByRole('timer').first();
+  await expect.poll(() => timer.textContent()).not.toBe(await timer.textContent());
   await button(chair, /^Next: /).click();
   await row(mia, item).getByText('current item').waitFor();
 }
@@ -32,7 +34,6 @@ beforeAll(async () => {
   const first = await startApp();
   const second = await startApp({ served: { url: first.url, close: async () => {} } });
   apps = [second, first];
-  await first.context.clock.install();
   await second.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   chair = await first.open();
   await button(chair, /^Start now/).click();

@@ -41,6 +41,12 @@ async function trace(act: () => Promise<unknown>): Promise<TraceEvent[]> {
 
 const median = (counts: number[]) => counts.sort((a, b) => a - b)[counts.length >> 1];
 
+const restyled = (events: TraceEvent[]) =>
+  events.reduce(
+    (sum, { name, args }) => sum + (name === 'UpdateLayoutTree' ? (args.elementCount ?? 0) : 0),
+    0,
+  );
+
 test('a letter within a word calls few listeners, and measures the page once', async () => {
   const LETTERS = 'fingsarenew';
   const reads = await chair.evaluateHandle(() => {
@@ -91,6 +97,7 @@ test('a second of the clock keeps its text node, and restyles next to nothing', 
           new Promise<string[]>((resolve) => {
             const kinds: string[] = [];
             new MutationObserver((changes, observer) => {
+              performance.mark('tick');
               if (kinds.push(changes.map(({ type }) => type).join()) < count) return;
               observer.disconnect();
               resolve(kinds);
@@ -102,12 +109,15 @@ test('a second of the clock keeps its text node, and restyles next to nothing', 
   await ticks(2);
   let kinds: string[] = [];
   const events = await trace(async () => {
-    kinds = await ticks(5);
+    kinds = await ticks(8);
   });
-  expect(kinds).toEqual(Array(5).fill('characterData'));
+  expect(kinds).toEqual(Array(8).fill('characterData'));
   expect(events.filter(({ name }) => name === 'Layout').length).toBeGreaterThan(2);
-  const restyled = events.flatMap(({ name, args }) =>
-    name === 'UpdateLayoutTree' ? (args.elementCount ?? 0) : [],
-  );
-  expect(restyled.reduce((sum, count) => sum + count, 0) / 5).toBeLessThanOrEqual(10);
+  const starts = events.flatMap(({ name, ts }) => (name === 'tick' ? ts : []));
+  const seconds = starts
+    .slice(1)
+    .map((end, at) => restyled(events.filter(({ ts }) => ts >= (starts[at] ?? 0) && ts < end)));
+  expect(seconds).toHaveLength(7);
+  // In some seconds, a toast or a colleague's name goes as well.
+  expect(median(seconds)).toBeLessThanOrEqual(10);
 });

@@ -22,7 +22,8 @@ export function hasPdfEngine(page: Page): Promise<boolean> {
 
 export function untilPdfEngine(page: Page): Promise<void> {
   return vi.waitFor(async () => expect(await hasPdfEngine(page)).toBe(true), {
-    timeout: 60_000,
+    // A busy machine passes for a slow connection, and the app waits longer before each new attempt.
+    timeout: 240_000,
     interval: 200,
   });
 }
