@@ -137,7 +137,7 @@ function openLateLines(doc: Y.Doc, given: readonly Answer[]): readonly Answer[] 
 
 const rangeOf = ({ line, range }: Pick<Answer, 'line' | 'range'>): Range => range ?? [0, line.length];
 
-/** As a part of `record`, and only for the lines that it has. */
+/** Reads the answers to the questions before publishing, for the lines that `record` has. */
 export function readAnswers(doc: Y.Doc, record: MeetingRecord): Pick<MeetingRecord, 'answers'> {
   const given = readEntries(doc).map(([, answer]) => answer);
   const answers = [...given, ...unreadAnswers(doc, given), ...openLateLines(doc, given)];

@@ -42,7 +42,7 @@ interface Unread {
   /** Where the browser puts the letters. */
   readonly node: Text;
   letters: string;
-  /** Their place in the editor's document. */
+  /** The place of the letters in the editor's document. */
   at: number;
   /** The browser shows them all, and the editor knows where its caret was then. */
   isHeld: boolean;

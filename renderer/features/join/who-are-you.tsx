@@ -20,7 +20,10 @@ import styles from './who-are-you.module.css';
 /** No id has a colon. */
 const NOT_LISTED = ':none';
 
-/** With `isInline` it stands where it is rendered, and not among a meeting's notices. While hidden, it still lists the user. */
+/**
+ * Asks the user which of the meeting's people they are. With `isInline`, the question stands where it is rendered, and not among
+ * the meeting's notices. With `isHidden` it asks nothing, but still puts the user on the list of people.
+ */
 export function WhoAreYou(props: { readonly isInline?: boolean; readonly isHidden?: boolean }): ReactNode {
   const { isInline = false, isHidden } = props;
   const [services, open] = [useServices(), useOpenMeeting()];

@@ -1,6 +1,6 @@
 import type { RunView } from './run-view.tsx';
 
-/** With the editor, which loads in parallel, the minutes render once. The editor reports its own failure to load. */
+/** Loads the Run view, and with `withEditor` the editor, so that the minutes render once. The editor reports its own failure to load. */
 export async function loadRunView(withEditor: boolean): Promise<typeof RunView> {
   const [view, editor] = await Promise.all([
     import('./run-view.tsx'),

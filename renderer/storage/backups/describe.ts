@@ -14,7 +14,7 @@ import { documentOf, type ReadBackup } from './restore.ts';
 export interface BackupDetails {
   /** The meeting's first day. */
   readonly date: CalendarDate | null;
-  /** Also true for the closed session of a series, from which those of its meetings are made. */
+  /** Whether it is a template. A series' closed session counts as one, since those of its meetings are made from it. */
   readonly isTemplate: boolean;
   /** For a closed session, its meeting and the title of its item. */
   readonly closed?: { readonly meeting: MeetingId | undefined; readonly item: string };

@@ -14,7 +14,7 @@ import { belongs, type Seat, type Session } from './entries.ts';
 import { isSeatOf } from './seat-of.ts';
 
 export interface ClosedReview {
-  /** With the earlier action items, and the closed minutes that its meeting approved. */
+  /** The session's record, with the earlier action items and the closed minutes that its meeting approved. */
   readonly record: MeetingRecord;
   /** The sessions in which those action items arose. */
   readonly origins: readonly MeetingRegister[];

@@ -127,7 +127,7 @@ function createLookup(answers: readonly Answer[]): (text: string, kind: DoubtKin
   };
 }
 
-/** Of two answers that were given apart, Leave out wins. */
+/** Applies the given answers to the places that were found. Of two answers that were given apart, Leave out wins. */
 function judge(
   found: readonly Range[],
   given: readonly Given[],

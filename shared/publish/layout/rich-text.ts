@@ -164,7 +164,7 @@ function toSpan(node: RichInline): Span {
   return span;
 }
 
-/** As in the editor, a name that has a format of its own is left as it is. */
+/** Makes the speaker's name at a line's start bold. As in the editor, a name that has a format of its own keeps it. */
 function withBoldSpeaker(spans: readonly Span[], { speakerLength }: Context): readonly Span[] {
   const [{ text, ...formats } = { text: '' }, ...rest] = spans;
   const length = Object.keys(formats).length === 0 ? speakerLength(text) : 0;
