@@ -84,11 +84,17 @@ function filesOf(patterns: readonly string[], exclude: readonly string[] = []): 
 
 async function runTier(): Promise<readonly Report[]> {
   const projects = (isWholeTier ? null : FILTERED[tier]) ?? TIERS[tier] ?? [tier];
-  const electron = isWholeTier && ['slow', 'release'].includes(tier) ? testsOnSpareElectron() : null;
+  const electron =
+    isWholeTier && ['slow', 'release', 'nightly'].includes(tier) ? testsOnSpareElectron() : null;
   if (!electron) return [await runTests(VITEST, select(projects))];
   if ('missing' in electron)
     return [await runTests(VITEST, select(projects)), ...withoutElectron(electron.reason)];
   const env = { ELECTRON_OVERRIDE_DIST_PATH: electron.dist };
+  if (tier === 'nightly')
+    return [
+      await runTests(VITEST, [...select(projects), 'test/e2e/', 'test/net/']),
+      await runTests(electron.command, [...select(projects), 'test/electron/'], env),
+    ];
   if (tier === 'release') {
     // Electron's tests do not run as root, so they cannot install it.
     optionalTool(['squid'], ['squid']);

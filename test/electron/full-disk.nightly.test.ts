@@ -1,5 +1,5 @@
 // A real Electron whose data folder is a small tmpfs, which fills up for a moment. QUORUM_FILLS sets how often.
-// It runs only when named, and needs Linux with user namespaces.
+// It needs Linux with user namespaces.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
