@@ -5,7 +5,7 @@ import { startApp } from './support/app.ts';
 import { exportAs, openView } from './support/meeting.ts';
 
 test('an item that is typed in during the meeting, or duplicated after it, was never planned', async () => {
-  const app = await startApp({ locale: 'en-GB', timezoneId: 'UTC' });
+  const app = await startApp({ locale: 'en-GB', timezoneId: 'UTC', makesPdf: false });
   onTestFinished(() => app.close());
   await app.context.clock.install({ time: new Date('2027-01-04T10:00:00Z') });
   const page = await app.open();

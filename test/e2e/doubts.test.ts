@@ -19,7 +19,7 @@ const TRANSCRIPT = {
 } as Attachment;
 
 test('nothing is removed, copied or published until each doubt is answered, and the copy follows the answers', async () => {
-  const [app, folder] = [await startApp(), mkdtempSync(join(tmpdir(), 'quorum-doubts-'))];
+  const [app, folder] = [await startApp({ makesPdf: false }), mkdtempSync(join(tmpdir(), 'quorum-doubts-'))];
   onTestFinished(async () => {
     await app.close();
     rmSync(folder, { recursive: true, force: true });

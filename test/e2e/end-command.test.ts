@@ -3,7 +3,7 @@ import { startApp } from './support/app.ts';
 import { button } from './support/team.ts';
 
 test('the command palette ends a meeting during its last item', async () => {
-  const app = await startApp();
+  const app = await startApp({ makesPdf: false });
   onTestFinished(() => app.close());
   const page = await app.open();
   await button(page, /^Start now/)

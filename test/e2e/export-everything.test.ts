@@ -11,7 +11,7 @@ afterAll(async () => {
 });
 
 test('in Safari, End offers a backup before Send minutes, and another browser restores its last words', async () => {
-  const safari = await startApp();
+  const safari = await startApp({ makesPdf: false });
   const other = await startApp({ served: { url: safari.url, close: async () => {} } });
   apps.push(other, safari);
   await safari.context.addInitScript((value) => {

@@ -6,7 +6,7 @@ import { startApp } from './support/app.ts';
 import { appendToMinutes, exportAs, minutesOf, openView } from './support/meeting.ts';
 
 async function newPerson(): Promise<Page> {
-  const app = await startApp();
+  const app = await startApp({ makesPdf: false });
   onTestFinished(() => app.close());
   return app.open();
 }

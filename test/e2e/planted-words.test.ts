@@ -23,7 +23,7 @@ let app: App;
 let page: Page;
 
 beforeAll(async () => {
-  app = await startApp();
+  app = await startApp({ makesPdf: false });
   await app.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await app.context.addInitScript(() => {
     Reflect.deleteProperty(window, 'showSaveFilePicker');

@@ -262,11 +262,10 @@ async function unpackDatabase(folder = FROZEN, port = 4799): Promise<AppOptions>
   return { served, profile };
 }
 
-async function openProfile(options: AppOptions, today?: string, readsPdf = false): Promise<Page> {
-  const app = await startApp(options);
+async function openProfile(options: AppOptions, today?: string, makesPdf = false): Promise<Page> {
+  const app = await startApp({ ...options, makesPdf });
   onTestFinished(() => app.close());
   if (today) await app.context.clock.setSystemTime(today);
-  if (!readsPdf) await app.context.addInitScript(dropPdfJobs);
   return app.open('#/meetings');
 }
 
@@ -275,13 +274,6 @@ async function leaveReadersUnanswered(page: Page): Promise<void> {
   const question = page.getByRole('alertdialog', { name: /^Who can read/ });
   await question.getByRole('button', { name: 'Cancel' }).click();
   await question.waitFor({ state: 'detached' });
-}
-
-/** Publish typesets a preview when it opens, which takes seconds in each new browser. */
-function dropPdfJobs(): void {
-  Worker.prototype.postMessage = new Proxy(Worker.prototype.postMessage, {
-    apply: (post, worker, args) => args[0]?.kind === 'pdf' || Reflect.apply(post, worker, args),
-  });
 }
 
 async function expectContent(page: Page): Promise<void> {

@@ -265,7 +265,7 @@ describe('moving on', () => {
   });
 
   test('the clock of a meeting that is over says so, and not that it has yet to start', async () => {
-    const app = await startApp();
+    const app = await startApp({ makesPdf: false });
     ({ context, problems } = app);
     page = await app.open();
     await button('Start now').first().click();
@@ -355,7 +355,7 @@ describe('moving on', () => {
       'Summer hours',
     ]) {
       await button(new RegExp(`^Next: ${name}`)).click();
-      await seconds(60);
+      await page.clock.fastForward(60_000);
     }
     await button(/^End day/).click();
     await button(/^Start: Plans for the year/).waitFor();

@@ -11,7 +11,7 @@ import { choose, sendOtherWay } from './support/publish.ts';
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
 test('next week’s agenda fixes the numbers that it prints, and the series remembers who gets its minutes', async () => {
-  const app = await startApp();
+  const app = await startApp({ makesPdf: false });
   onTestFinished(() => app.close());
   await app.context.clock.install({ time: '2026-10-20T10:00+02:00' });
   const page = await app.open();

@@ -9,6 +9,7 @@ import { watchContext } from '../../support/page-evidence.ts';
 import { removeFolder } from '../../support/remove-folder.ts';
 import { forceBeat } from './hasty-typist.ts';
 import { withoutOfflineDownloads } from './no-offline-downloads.ts';
+import { withoutTypesetter } from './no-typesetter.ts';
 
 /** Playwright injects its init scripts into every frame, and sandboxed previews rightly refuse them. */
 const BLOCKED_INIT_SCRIPT = /^Blocked script execution in 'about:srcdoc'/;
@@ -44,6 +45,8 @@ export interface AppOptions {
   readonly keepsApp?: boolean;
   /** Lets the page read its list of offline files, which it needs to typeset ahead in a reopened meeting. */
   readonly listsOfflineFiles?: boolean;
+  /** False: no PDF is ever made, which saves seconds in a test that opens Publish or ends a meeting. Word files wait behind it. */
+  readonly makesPdf?: boolean;
   /** A server that is already there (its port is the origin of the stored data). */
   readonly served?: ServedApp;
 }
@@ -68,6 +71,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
   watchContext(context);
   if (process.env.QUORUM_BEAT) await context.addInitScript(forceBeat);
   if (!options.keepsApp && !options.listsOfflineFiles) await withoutOfflineDownloads(context);
+  if (options.makesPdf === false) await withoutTypesetter(context);
   const problems: string[] = [];
   context.on('weberror', (error) => problems.push(String(error.error())));
   context.on('console', (message) => {
