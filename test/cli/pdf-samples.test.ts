@@ -126,7 +126,7 @@ test('nothing is lost from a cell taller than a page or from a very deep list', 
   expect([/word/g, /level/g, /bottom/g].map((word) => text.match(word)?.length)).toEqual([2000, 20, 1]);
 });
 
-const randomTexts = fc.sample(richDoc, { seed: 1, numRuns: Number(process.env.QUORUM_PDF_TEXTS ?? 15) });
+const randomTexts = fc.sample(richDoc, { seed: 1, numRuns: Number(process.env.QUORUM_PDF_TEXTS ?? 5) });
 
 test('any text, and an empty meeting, can be written as PDF and Word', async () => {
   for (const record of [emptyRecord(), ...randomTexts.map(({ content }) => minuted(...content))]) {

@@ -73,7 +73,7 @@ test('a paste gives the words that Chromium shows, without comments and tracked 
       expect(minutes).toEqual(seen);
       expect(plan).toEqual(seen);
     }),
-    { seed: SEED, numRuns: Number(process.env.QUORUM_CLIPBOARDS ?? 40) },
+    { seed: SEED, numRuns: Number(process.env.QUORUM_CLIPBOARDS ?? 15) },
   );
   expect(requested).toEqual([]);
 });

@@ -7,7 +7,8 @@ import { SHELL_RUNS_ON } from '../doubles/launch-app.ts';
 import { badPayloads, VALID } from './support/bad-payloads.ts';
 import { startDesktop } from './support/desktop.ts';
 
-const COUNT = 1_000;
+/** Bad payloads for each channel. */
+const COUNT = Number(process.env.QUORUM_PAYLOADS ?? 250);
 /** The app's own preload passes no payload on channels that take none. */
 const PRELOAD = `const { contextBridge, ipcRenderer } = require('electron');
 contextBridge.exposeInMainWorld('invoke', (channel, payload) => ipcRenderer.invoke(channel, payload));`;

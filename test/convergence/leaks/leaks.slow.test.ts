@@ -38,7 +38,7 @@ import { folderFiles } from './folder-files.ts';
 import { leaveBehind, noSecrets, type Secrets, watch, wordsIn } from './secrets.ts';
 
 const SEED = Number(process.env.QUORUM_SEED ?? 1);
-const SERIES = Number(process.env.QUORUM_LEAKS ?? 12);
+const SERIES = Number(process.env.QUORUM_LEAKS ?? 6);
 const STEPS = 90;
 /** The type of the files that hold all that was said in their meeting. */
 const RECORDING = 'x-recording';

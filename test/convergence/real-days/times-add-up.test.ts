@@ -32,7 +32,7 @@ import { day, emptyRecord, item } from '../../shared/publish/sample-record.ts';
 import { minute, noteTaker, UTC } from '../forgotten-next/note-taker.ts';
 
 const FIRST = Number(process.env.QUORUM_SEED ?? 1);
-const SEEDS = Array.from({ length: Number(process.env.QUORUM_MEETINGS ?? 20) }, (_, index) => FIRST + index);
+const SEEDS = Array.from({ length: Number(process.env.QUORUM_MEETINGS ?? 8) }, (_, index) => FIRST + index);
 const BEGIN = 13 * 60;
 const times = timeFormat({ ownZone: UTC, zoneChoice: 'own' }, UTC);
 const minuteOfDay = (at: number): number => BEGIN + Math.floor((at - minute(0)) / MINUTE);

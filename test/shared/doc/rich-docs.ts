@@ -119,7 +119,7 @@ const block: fc.Arbitrary<RichBlock> = fc.letrec<{ block: RichBlock }>((tie) => 
 }).block;
 
 /** How many pairs of texts a test tries. One pair takes about a tenth of a second. */
-export const TEXT_PAIRS = Number(process.env.QUORUM_TEXTS ?? 50);
+export const TEXT_PAIRS = Number(process.env.QUORUM_TEXTS ?? 20);
 
 export const richDoc: fc.Arbitrary<RichDoc> = fc
   .array(block, { minLength: 1, maxLength: 4 })

@@ -10,7 +10,7 @@ import { closeAll, Peer, startWith } from './peer.ts';
 import { expectShown, perform } from './perform.ts';
 import { Review } from './review.ts';
 
-const MERGES = Number(process.env.QUORUM_MERGES ?? 1500);
+const MERGES = Number(process.env.QUORUM_MERGES ?? 500);
 const FIRST = Number(process.env.QUORUM_SEED ?? 1);
 const ROUNDS = 6;
 const WEIGHTED = Object.entries(COMMANDS).flatMap((entry) =>

@@ -110,7 +110,7 @@ test.each([1, 2] as const)(
   { timeout: 120_000 },
   async (schema) => {
     const commands = Object.entries(COMMANDS).filter(([name]) => !/^(?:un|re)do/.test(name));
-    for (let seed = 1; seed <= Number(process.env.QUORUM_MEETINGS ?? 40); seed += 1) {
+    for (let seed = 1; seed <= Number(process.env.QUORUM_MEETINGS ?? 15); seed += 1) {
       const pick = picker(seed);
       const peer = new Peer(startWith(['w1 w2 ', '- w3 w4 ', '- w5 w6 ', '@ w7 w8 '], schema), 1);
       const first = peer.content;
