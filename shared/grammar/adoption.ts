@@ -8,6 +8,9 @@ import { anyOf, words } from './words.ts';
 
 const [SHELVING, SET_ASIDE] = [words(anyOf('shelving')), words(anyOf('setAside'))];
 const [PROPOSAL, NEXT_MOTION] = [words(anyOf('motion', 'resolution', 'draft')), words(anyOf('nextMotion'))];
+/** "The proposed route" and "a draft letter" are what was discussed. They are no motion, unless they are its wording. */
+const SUBJECT_MATTER =
+  /\b(?:the|an?) (?:proposed|draft|suggested|recommended) (?!text|wording|language)(?=\p{L}.*[^:]$)/giu;
 const SCORED = words(`${anyOf('vote')}(?=\\P{L}\\D{0,11}\\d)`);
 
 export interface Surroundings {
@@ -29,7 +32,9 @@ export function isAdopted(text: string, { headings, lead, after }: Surroundings)
   const isIntroduced = /:$/.test(lead) || !introduction.some((clause) => mayFail(clause) || mayCarry(clause));
   if (isIntroduced && introduction.slice(-1).some(mayFail)) return false;
   let isCarried = isIntroduced && (introduction.some(mayCarry) || /\bit was\b/i.test(lead));
-  const isMoved = (isIntroduced && PROPOSAL.test(lead)) || headings.some(isDraftTitle);
+  const isMoved =
+    (isIntroduced && PROPOSAL.test(lead.slice(-2000).replace(SUBJECT_MATTER, ''))) ||
+    headings.some(isDraftTitle);
   for (const line of [remarks.join('; '), ...after]) {
     if (isCarried && NEXT_MOTION.test(line)) break;
     const clauses = clausesOf(line).filter((clause) => !AMENDMENT.test(clause));

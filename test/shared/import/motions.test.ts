@@ -49,6 +49,8 @@ test.each([
   `~~${DUES}~~`,
   `The following motion was defeated: / ${DUES}`,
   `Proposed resolution: / ${DUES}`,
+  `Arno read out the proposed wording. / ${DUES}`,
+  `The board saw a draft resolution. / ${DUES}`,
   `Moved by Arno, seconded by Mira: / ${DUES}`,
   `### Defeated motions / ${DUES}`,
   `| Text | Result |\n|---|---|\n| ${DUES} | Failed |`,
@@ -87,6 +89,8 @@ test.each([
 test.each([
   DUES,
   `${DUES} / Carried unanimously.`,
+  `The proposed budget has a gap. / ${DUES}`,
+  `Arno showed a draft leaflet for members. / ${DUES}`,
   `Moved by Arno, seconded by Mira: / ${DUES} / Motion carried 3-0.`,
   `Moved by Arno: / ${DUES} / 5 in favor, 2 opposed`,
   `Moved by Arno: / ${DUES} / For: 5, Against: 2`,
