@@ -117,7 +117,9 @@ export function doubtAttendees({ people }: MeetingRecord, lines: readonly Line[]
   const isShort = names.map((name) => !name.includes(' '));
   const hasSurnames = isShort.filter(Boolean).length * 2 < names.length;
   const isJoined = (name: string): boolean =>
-    /^(?:\p{Lu}\p{Ll}+ ){3}\p{Lu}/u.test(name) && names.some((one) => /^\S+ \S+$/.test(one));
+    /^(?:\p{Lu}\p{Ll}+ ){3}\p{Lu}/u.test(name) &&
+    names.some((one) => /^\S+ \S+$/.test(one)) &&
+    !lines.some(({ text, listed }) => listed && text === name);
   const isOffice = (name: string): boolean =>
     /\d\p{Lu}/u.test(name) || people.some((one) => one.name === name && looksLikeName(one.remark));
   // "Ann & Bo Ek" may share a surname, and "Chair: Ann Lee, Oakby Links" may be one person.
@@ -131,7 +133,9 @@ export function doubtAttendees({ people }: MeetingRecord, lines: readonly Line[]
   const lineOf = (name: string) => lines.find(({ text }) => text.includes(name))?.line;
   // "Ann, Lee" may be one person. On two lines of a list, they are two.
   const isSplit = (name: string, i: number): boolean =>
-    isShort[i + 1] === true && lines.some(({ text }) => text.includes(`${name}, ${names[i + 1]}`));
+    isShort[i + 1] === true &&
+    isPersonal(name) &&
+    lines.some(({ text }) => text.includes(`${name}, ${names[i + 1]}`));
   for (const [i, name] of names.slice(0, 200).entries())
     if (
       isJoined(name) ||

@@ -12,6 +12,7 @@ export type Line = Placed &
   Pick<NodeLine, 'line' | 'nodes' | 'label'> & {
     readonly text: string;
     readonly role?: AgendaRole;
+    readonly listed?: boolean;
     readonly hasList?: boolean;
     /** What its list entry holds below it. */
     readonly rest?: NodeLine['nodes'];

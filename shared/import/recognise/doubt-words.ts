@@ -71,7 +71,7 @@ export const DETAIL: RegExp =
 /** "Present: 14" and "40 participants online" name nobody. */
 export const HEADCOUNT: RegExp = /^(?:[^:]*: |(?=\d+(?:ish|\+)? \p{Ll}))\d(?!.*\p{Lu})/u;
 export const MORE_PEOPLE: RegExp =
-  /^(?!to )(?:\S+ ){0,2}(?:attendees|(?:directors|trustees|observers)(?=$)|attendance|participants|rol[le] call|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
+  /^(?!to )(?:\S+ ){0,2}(?:attendees|(?:directors|trustees|observers)(?=$)|attendance|participants|rol[le] call(?! vote)|present|invited|guests|visitors|anwesend|teilnehmer|gaste|presents|invites|asistentes|participantes|invitados)\b(?: \S+)?(?::|$)/;
 /** A whole label that says no more than that people came. */
 export const GATHERING: RegExp =
   /^(?:(?:a?round|at) the table|(?:the )?(?:crew|gang|folks|people)|on (?:deck|hand)|(?:who (?:is |was )?)?(?:t?here|came)|with us|(?:mit )?dabei|am tisch|(?:in der )?runde|autour de la table|(?:etaient )?la|en la mesa|estuvieron|vinieron)$/;

@@ -150,7 +150,7 @@ export function reportDoubts(
       !words.FORMALITY.test(key);
     // A number or a duration says that the author meant it as an item, however short or long it is.
     const isMeant = timed.has(topic) || counted.has(key);
-    const isOdd = again || words.DETAIL.test(key) || (!isMeant && /^.{50,}[.…]$|^.{140}/.test(topic));
+    const isOdd = again || words.DETAIL.test(key);
     const { part, line } = named.get(key) ?? {};
     // Among many headings, one without text is more often a topic on which nothing was said.
     const isQuiet = topics.length > 3 && topic !== topics[0] && part?.kind === 'heading' && !part.isGuessed;

@@ -199,7 +199,7 @@ export function readRecord(placed: PlacedPage, report: ReportDraft, options: Imp
     next: next.map((meeting) => ({ ...meeting, title: meeting.title || titles.nextMeeting })),
   };
   reportDoubts(record, placed, { titles, doubt, isPast: from < today }, report);
-  const isPerson = (name: string): boolean => people.isKnown(people.fullName(name));
+  const isPerson = (name: string): boolean => people.isKnown(people.meant(name));
   const agendaRead = { drafts, days: planned, notesTitle: titles.notes, isMinutes: isRecord, isPerson };
   if (!page.isOwn && !page.isInvitation) checkResult(record, placed, agendaRead, report);
   return record;

@@ -21,7 +21,7 @@ const CLOCK =
 const BEGINS =
   /^\W*(?:\S+ ){0,2}(?:times?|when|date|zeit|uhrzeit|heure|hora\w*)\b[^:]{0,15}:|to order|^(?:\S+ ){0,7}\W*(?:start(?:ed)?\b|beg[aiu]n|open(?:ed|s)\b|commenc|conven|eroffn|debut|ouvert|inici|comien|abre\b)/;
 const ENDS =
-  /^\D*\b(?:end(?:ed|s|e)?|clos(?:ed?|ing)|adjourn\w*|finish\w*|fin|until|deadline|joined|arrived|left|updated|edited|modified|created|posted|published|generated)\b/;
+  /^\D*\b(?:end(?:ed|s|e)?|clos(?:ed?|ing)|adjourn\w*|finish\w*|fin|until|dur(?:ation|ee|acion)|dauer|deadline|joined|arrived|left|updated|edited|modified|created|posted|published|generated)\b/;
 const ABOUT_NEXT = /\b(?:next|upcoming|future|nachste\w*|prochaine?s?|proxim[ao]s?)\b/;
 const DATE_LABEL = /^\W*(?:\S+ )?(?:date|when|datum|termin|fecha)\b[^:]{0,15}:/;
 /** Each matches text that ends with the name of its day, from Sunday on. */
@@ -91,8 +91,6 @@ export function compareFacts(
   if (full && !isAsked && (!day || day.undated || (!isStated && DATE_LABEL.test(full.words))))
     report.find('date', full.line, full.text, { key: 'import.finding.unreadDate' });
   if (!day || day.undated) return;
-  // "Wednesday, 15 June" confirms the date in the file's name.
-  if (isStated) report.soften(({ reason }) => reason.key === 'import.finding.dateFromName');
   const misdated = dated.find(({ text }) => hasOtherWeekday(text, day.date));
   if (misdated)
     report.find('date', misdated.line, misdated.text, {

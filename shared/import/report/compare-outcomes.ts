@@ -60,7 +60,6 @@ function flatten(blocks: readonly RichBlock[]): (string | null)[] {
     if (block.type === 'bulletList' || block.type === 'orderedList')
       return block.content.flatMap(({ content }) => flatten(content));
     if (block.type === 'blockquote') return flatten(block.content);
-    if (block.type === 'codeBlock') return [];
     const isOutcome = linesIn({ type: 'doc', content: [block] }).length > 0;
     return isOutcome ? [null] : plainText(block).split('\n').filter(Boolean);
   });

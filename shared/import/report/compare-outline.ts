@@ -6,6 +6,7 @@ import { isFullName } from '../../grammar/names.ts';
 import type { MessageKey } from '../../i18n/message.ts';
 import type { BlockDraft, ItemDraft } from '../recognise/agenda/agenda-draft.ts';
 import { OTHER_MEETING } from '../recognise/dates/date-candidates.ts';
+import { BODY } from '../recognise/doubt-words.ts';
 import { fold } from '../recognise/label-key.ts';
 import { namesDetail, ownWords, ROSTER, WRAPPER } from '../recognise/outline/non-topics.ts';
 import type { PlacedPage } from '../recognise/placed-part.ts';
@@ -113,6 +114,12 @@ export function compareOutline(
     (one) => !isItem(one) && !/^(?:[^:]{1,30}: )?https?:\S+$/.test(one.text),
   ))
     find('import.finding.unreadTopic', line, text);
+
+  // A heading like those of the topics may be the first of them, unless it names a meeting or a body.
+  const [head, first] = [lines.find(({ line }) => line === titleLine), lines[items[0]?.at ?? -1]];
+  const isPlain = ![GATHERING, BODY, /\d/].some((words) => words.test(fold(ownTitle)));
+  if (head?.level && head.level === first?.level && isPlain && !isCorrected(head))
+    find('import.finding.unreadTopic', head.line, head.text);
 
   const counted = items.filter(({ isCounted, at }) => isCounted && lines[at]?.part.kind !== 'table').length;
   for (const item of items) {

@@ -5,12 +5,14 @@ import { isFullName, isPersonal, ORGANISATION, PARTICLES, ROLE } from '../../gra
 import type { ItemDraft } from '../recognise/agenda/agenda-draft.ts';
 import { isPlanned } from '../recognise/agenda/item-line.ts';
 import { fold } from '../recognise/label-key.ts';
-import { CAME, STAYED_AWAY } from '../recognise/outline/non-topics.ts';
+import { CAME, ROSTER, STAYED_AWAY } from '../recognise/outline/non-topics.ts';
 import { isQuestion, type ReportDraft, type WrittenLine } from './fidelity-report.ts';
-import { isCorrected, type OutlineLine, wordsOf } from './written-lines.ts';
+import { isCorrected, linesOfItem, type OutlineLine, wordsOf } from './written-lines.ts';
 
 const NOBODY =
   /^(?:none|nobody|no|n\/?a|tb[acd]|all|everyone|others?|keine?r?|niemand|aucun|ninguno|yes|x|name|etc)$/i;
+/** A capitalised word behind another, or alone in its line. */
+const SURNAME = /(?<=\p{Lu}[\p{L}.]{0,30} )\p{Lu}\p{Ll}+|^\p{Lu}\p{Ll}+$/gu;
 const LONGEST_LIST = 200;
 const HEAD_LINES = 40;
 
@@ -50,7 +52,8 @@ export function compareAttendance(
     );
   const [listed, absent] = [known('attendee', 'guest', 'absent'), known('absent')];
   const named = new Set(people.flatMap(({ name }) => wordsOf(name)));
-  const present = people.filter(({ kind }) => kind === 'attendee' || kind === 'guest').length;
+  const attendees = people.filter(({ kind }) => kind === 'attendee').length;
+  const present = attendees + people.filter(({ kind }) => kind === 'guest').length;
   const titles = new Set(items.map(({ title }) => title));
   const asked = new Set(report.finish().findings.flatMap((one) => (isQuestion(one) ? one.reason.key : [])));
   const ask = (isAbsent: boolean, found: readonly OutlineLine[]): void => {
@@ -60,7 +63,7 @@ export function compareAttendance(
     for (const { line, text } of found) report.find('structure', line, text, { key });
   };
   const lacks = (words: Set<string>) => (name: string) => !wordsOf(name).some((word) => words.has(word));
-  const isLabel = (text: string): boolean => CAME.test(fold(text)) || STAYED_AWAY.test(fold(text));
+  const isLabel = (text: string): boolean => [CAME, STAYED_AWAY, ROSTER].some((one) => one.test(fold(text)));
   const runFrom = (at: number, fits: (one: OutlineLine) => boolean): OutlineLine[] => {
     const next = lines.slice(at, at + LONGEST_LIST);
     const end = next.findIndex(
@@ -73,13 +76,22 @@ export function compareAttendance(
     );
     return next.slice(0, end < 0 ? undefined : end);
   };
+  // An item for apologies names those who sent them, in whatever words.
+  for (const item of items.filter(({ title }) => fold(title).search(STAYED_AWAY) === 0)) {
+    const isAbsentee = (word: string): boolean => isPersonal(word) && !isLabel(word) && lacks(listed)(word);
+    const own = linesOfItem(item).slice(0, 10);
+    ask(
+      true,
+      own.filter(({ text }) => text.slice(0, 400).match(SURNAME)?.some(isAbsentee)),
+    );
+  }
   lines.forEach((one, at) => {
     const isHead = at < HEAD_LINES && one.line <= (items[1]?.line ?? Infinity);
     const [, label = '', count, beside = ''] =
       /^([^:]{2,100}?)(?: ?\((\d{1,3})\))? ?(?:(?::| [–—-] )(.*)|$)/.exec(one.text.slice(0, 2000)) ?? [];
     const longest = one.text.endsWith(':') ? 12 : one.depth > 0 ? 2 : 4;
     const isShort = wordsOf(label.replace(/\(.*\)/, '')).length <= longest;
-    if (isShort && isLabel(label) && !label.includes(',') && (isHead || present < 2 || one.level > 0)) {
+    if (isShort && isLabel(label) && !label.includes(',') && (isHead || attendees < 2 || one.level > 0)) {
       const isAbsent = STAYED_AWAY.test(fold(label));
       const isList = (next: OutlineLine): boolean =>
         namesIn(next.text).length > 0 &&

@@ -134,6 +134,7 @@ const TOLD_KINDS: readonly FindingKind[] = [
 ];
 const TOLD: readonly MessageKey[] = [
   'import.finding.afternoon',
+  'import.finding.dateFromName',
   'import.finding.noActions',
   'import.finding.noAssignee',
   'import.finding.noAttendees',

@@ -42,6 +42,14 @@ describe.each<[string, [text: string, finding: string][]]>([
       ],
       [`${HEAD + TOPICS}## Late regrets\n\nUna Berg`, 'unreadAbsent: Una Berg'],
       [`${DATED}- @ivoss\n- @pdahl\n- @uberg\n- @tlund\n\n${TOPICS}`, 'unreadNames: @tlund'],
+      [
+        `${HEAD + NUMBERED}## 3. Apologies\n\nUna Berg is at sea and wishes us well.`,
+        'unreadAbsent: Una Berg is at sea and wishes us well.',
+      ],
+      [
+        `${DATED + TOPICS}## Hose\n\nCommittee members\n\n- Ida Voss\n- Per Dahl\n\nGuests\n\n- Una Berg\n- Tor Lund`,
+        'unreadNames: Per Dahl',
+      ],
     ],
   ],
   [
@@ -62,6 +70,7 @@ describe.each<[string, [text: string, finding: string][]]>([
       ],
       [`${HEAD + TOPICS}## Further topics\n\n- Hose\n- Gate`, 'unreadTopic: Gate'],
       [`${PLAN}## Agenda\n\n1. Compost\n2. Small items\n   - Hose\n   - Gate`, 'unreadTopic: Hose'],
+      [`## Hose\n\n${TOPICS}`, 'unreadTopic: Hose'],
     ],
   ],
   [
@@ -81,7 +90,19 @@ describe.each<[string, [text: string, finding: string][]]>([
       [`${PLAN}## Agenda\n\n- Compost (una)\n- Fence (tor)`, 'nameInTitle: Fence (tor)'],
       [`${PLAN}## Agenda\n\n- Compost, Una Berg\n- Fence, Tor Lund`, 'nameInTitle: Compost, Una Berg'],
       [`${PLAN}## Agenda\n\n- Compost\n- Fence / @tlund`, 'nameInTitle: Fence / @tlund'],
-      [`${HEAD + TOPICS}## Hose\n\nChampion: Per\n\nIt drips.`, 'nameInText: Champion: Per'],
+      [`${HEAD + TOPICS}## Hose\n\nChampion: Per\n\n## Gate\n\nChampion: Ida`, 'nameInText: Champion: Per'],
+      [`${HEAD}## Hose\n\n- (Per) It drips.\n\n## Gate\n\n- (Ida) It sticks.`, 'nameInText: (Per) It drips.'],
+      [`${HEAD}## Hose\n\nIt drips.\n\nPD\n\n## Gate\n\nIt sticks.\n\nIV`, 'nameInText: PD'],
+      [`${PLAN}## Agenda\n\n- Compost [UB]\n- Fence [TL]`, 'nameInTitle: Fence [TL]'],
+      [`${HEAD + TOPICS}## Hose [PD]`, 'nameInTitle: Hose [PD]'],
+      [
+        `${DATED}## Compost (Vice-Chair Una)\n\nRipe.\n\n## Fence (Co-Chair Tor)\n\nIt leans.`,
+        'nameInTitle: Fence (Co-Chair Tor)',
+      ],
+      [
+        `${HEAD + TOPICS}## Hose - Una Berg\n\n## Gate - Tor Lund (away)`,
+        'nameInTitle: Gate - Tor Lund (away)',
+      ],
     ],
   ],
   [
@@ -94,6 +115,7 @@ describe.each<[string, [text: string, finding: string][]]>([
       ],
       [`${HEAD + TOPICS}Buy six posts -> Per`, 'unreadAction: Buy six posts -> Per'],
       [`${HEAD + TOPICS}Consensus -> oak posts`, 'unreadDecisions: Consensus -> oak posts'],
+      [`${HEAD + TOPICS}\tMotion: buy oak posts`, 'unreadDecisions: Motion: buy oak posts'],
     ],
   ],
 ])('%s that the readers miss has a finding', (_, cases) => {
@@ -108,6 +130,13 @@ test.each([
   `${PLAN}## Agenda\n\n1. Attendance\n2. Minutes\n3. Fence`,
   `${HEAD + TOPICS}## Fair\n\nLocation: Oakby Green`,
   `${HEAD + TOPICS}The rent was first decided long ago.`,
+  `${HEAD}Duration: 1h30\n\n${TOPICS}`,
+  `${HEAD + NUMBERED}## 3. Apologies\n\nThere were none.`,
+  `${HEAD + TOPICS}Roll call vote: see the clerk’s sheet`,
+  `${HEAD + TOPICS}## Candidates so far (Ida, Per, Una, Tor) and others`,
+  `${DATED}## Present\n\n- Ida Voss\n- Ana Sofia Reis Matos\n\n${TOPICS}`,
+  `${DATED}Present: Ida Voss, Per Dahl, Una Berg, weeder, Tor\n\n${TOPICS}`,
+  `${HEAD + TOPICS}## Whether the shed should be painted before the autumn rain sets in.\n\nNot yet.`,
 ])('%j has no question', (text) => {
   expect(questions(text)).toEqual([]);
 });
@@ -120,6 +149,16 @@ test.each([
   [`${DATED}3 March, 17:00 in Oslo\n\n3 March, 16:00 in Leeds\n\n${TOPICS}`, null],
 ])('%j starts at minute %j', (text, start) => {
   expect(allItems(read(text).record)[0]?.start).toBe(start);
+});
+
+test('a name below only one title is told, unless its label says that it leads the item', () => {
+  const { findings } = read(`${HEAD + TOPICS}## Hose\n\nChampion: Per\n\nIt drips.`).report;
+  expect(findings.filter(({ kind }) => kind === 'presenter').map(isQuestion)).toEqual([false]);
+});
+
+test('a date from the file’s name is told, and not asked about', () => {
+  const { findings } = importText('2026-03-03.md', TITLE + TOPICS).report;
+  expect(findings.filter(({ kind }) => kind === 'date').map(isQuestion)).toEqual([false]);
 });
 
 test('a date is taken from its label under a later heading, but not under “Next meeting”', () => {
@@ -140,6 +179,7 @@ test.each([
   [`${PLAN}## Agenda\n\n- Compost [Una]\n- Fence [Tor]`, ['Compost | Una', 'Fence | Tor']],
   [`${PLAN}## Agenda\n\n- Compost [Draft]\n- Fence [Tor]`, ['Compost [Draft]', 'Fence [Tor]']],
   [`${PLAN}## Compost\n\nPresenter: Ida Voss\n\n## Fence`, ['Compost | Ida Voss', 'Fence']],
+  ['# 1. Compost\n\nRipe.\n\n# 2. Fence\n\nIt leans.', ['Compost', 'Fence']],
   [`${HEAD + TOPICS}## Dial-in details\n\nUse the usual number.`, ['Compost', 'Fence']],
   [`${HEAD + TOPICS}## Minutes\n\n[Read them](https://example.org/a)`, ['Compost', 'Fence']],
   [`${HEAD}## Agenda\n\n- Plot rents\n- Fence\n\n## Plot rent\n\nIt stays.`, ['Plot rents', 'Fence']],

@@ -50,7 +50,11 @@ export function findTitle(page: Page, fileName: string): TitledPage {
   const isTop = first !== undefined && others.every(({ level }) => level > first.level);
   // A calendar event's title is its title, even if it looks like a date or an item.
   const isGiven = page.isInvitation && at === 0;
-  if (first && (isGiven || (isTitle(first.text) && !isPlanned(first.text) && at < 12))) {
+  // "1. Opening" before "2. Budget" is the first topic.
+  const isCounted =
+    /^1[.)]? /.test(first?.text ?? '') &&
+    others.some(({ level, text }) => level === first?.level && /^2[.)]? /.test(text));
+  if (first && !isCounted && (isGiven || (isTitle(first.text) && !isPlanned(first.text) && at < 12))) {
     const next = parts[at + 1];
     const opensHeader =
       next?.kind !== 'text' ||
