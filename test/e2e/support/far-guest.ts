@@ -5,6 +5,7 @@ import { expect, onTestFinished } from 'vitest';
 import type { App } from './app.ts';
 import { blockTransport } from './block-transport.ts';
 import { showPlan } from './import-page.ts';
+import { openView } from './meeting.ts';
 import { button, join, serveOverHttps, startMember } from './team.ts';
 
 const START = '2026-03-11T03:00:00Z';
@@ -61,6 +62,9 @@ export async function meetFarApart(prepare?: (host: Page) => Promise<void>): Pro
   await host.keyboard.press('Escape');
   const guest = await guestApp.open(new URL(link).hash);
   await join(guest, 'Ben');
+  // The meeting is about to begin, so a guest arrives in Run.
+  await guest.waitForURL(/\/run\//);
+  await openView(guest, 'Plan');
   await showPlan(guest);
   return { host, guest };
 }
