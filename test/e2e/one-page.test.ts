@@ -140,7 +140,14 @@ test('a writer finishes their sentence after Next, is told where the meeting is,
   await writer.keyboard.type('\nThe boxes are');
   await button(chair, /^Next: Item 2/).click();
   await selectedTitle(reader, 'Item 2').waitFor();
-  await writer.locator('[data-waiting-label]', { hasText: 'Now: Item 2' }).waitFor();
+  const label = writer.locator('[data-waiting-label]', { hasText: 'Now: Item 2' });
+  await label.waitFor();
+  // The label makes way for a word that grows towards it, before that word ends.
+  const top = async () => (await label.boundingBox())?.y;
+  const beside = Number(await top());
+  await writer.keyboard.type('m'.repeat(34));
+  await expect.poll(top, { timeout: 20_000 }).toBeGreaterThan(beside);
+  for (let left = 34; left > 0; left -= 1) await writer.keyboard.press('Backspace');
   await writer.clock.fastForward(25_000);
   await writer.keyboard.type(' blue.\n');
   await selectedTitle(writer, 'Item 2').waitFor();

@@ -63,9 +63,12 @@ function Label(props: {
     const resized = new ResizeObserver(place);
     resized.observe(sheet);
     const stop = listen(document, { selectionchange: place, focusin: place, focusout: place });
+    // The editor keeps the events of a letter within a word from the document.
+    const stopLetters = listen(window, { input: place }, { capture: true });
     return () => {
       resized.disconnect();
       stop();
+      stopLetters();
     };
   }, [props.selected, isOutside]);
   // Screen readers have heard it already, the running item from `useShownAnnounced`.
