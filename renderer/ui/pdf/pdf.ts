@@ -23,7 +23,7 @@ export interface OpenPdf {
   readonly pageCount: number;
   /** Of the first page; most have the same. */
   readonly size: PageSize;
-  /** From 1. Resolves to the size once the page is drawn, `null` when `signal` gave it up before. */
+  /** From 1. Resolves to the size once the page is drawn, `null` if `signal` gave it up or the PDF was closed before. */
   draw(page: number, zoom: number, into: PageParts, signal: AbortSignal): Promise<PageSize | null>;
 }
 
@@ -50,8 +50,9 @@ export async function openPdf(bytes: Uint8Array<ArrayBuffer>, signal: AbortSigna
     const size = sizeOf(await pdf.getPage(1));
     // Pages are drawn in turn, so that the first does not share its time with one that is still out of view.
     let queue: Promise<unknown> = Promise.resolve();
-    const drawInTurn: OpenPdf['draw'] = (...page) => {
-      const drawn = queue.then(() => draw(pdf, pdfJs.TextLayer, ...page));
+    const drawInTurn: OpenPdf['draw'] = (page, zoom, into, ofPage) => {
+      const givenUp = AbortSignal.any([ofPage, signal]);
+      const drawn = queue.then(() => draw(pdf, pdfJs.TextLayer, page, zoom, into, givenUp));
       queue = drawn.catch(() => {});
       return drawn;
     };
