@@ -18,7 +18,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   apologies:
     'entschuldigt|abwesend|abwesende|unentschuldigt|excuse|excusee|excuses|excusees|absents|absente|absentes|absents excuses|ausente|ausentes|excusados|disculpas|ausencias|ausencias justificadas',
   invited: 'meeting invitees|eingeladen|eingeladene|convoques|convocados',
-  guests: 'gast|gaste|invites|invitados|observers',
+  guests: 'gast|gaste|invites|invitados|observers|observer|observing',
   chair:
     'leitung|versammlungsleitung|sitzungsleiter|versammlungsleiter|vorsitzende|sitzungsleitung|vorsitz|moderation|president de seance|presidence|preside|moderador|moderacion|animation|co-chairs|chairman|chairwoman|chairperson|in the chair|meeting chair',
   scribe:

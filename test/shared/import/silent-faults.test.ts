@@ -71,3 +71,14 @@ test("a no-break space after the marks of a heading or an entry in Quorum's Mark
   const { record } = importText('a.md', `${head}####\u00a01 Roof\n\n-\u00a0Confidential: yes`);
   expect(allItems(record)).toMatchObject([{ title: 'Roof', confidential: true }]);
 });
+
+test('a first heading "Agenda" above mere sentences is the title, and no item', async () => {
+  const text =
+    '### Call Agenda\n\nAnybody may add to this page.\n\n### Roof\n\nIt leaks.\n\n### Rent\n\nIt rises.';
+  expect(await read(text)).toMatchObject({ title: 'Call Agenda', items: ['Roof', 'Rent'] });
+});
+
+test('somebody who is observing is listed', async () => {
+  const text = `${HEAD}Attending: Ann Lee\nObserving: Bo Lind\n\n## Roof\n\nIt leaks.`;
+  expect((await read(text)).people).toEqual(['Ann Lee', 'Bo Lind']);
+});

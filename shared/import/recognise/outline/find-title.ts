@@ -79,7 +79,10 @@ export function findTitle(page: Page, fileName: string): TitledPage {
       };
   }
   // "# Minutes" says what the document is; the line under it may say of what.
-  const isBare = first !== undefined && at === 0 && zoneOf(first.text) === 'minutes';
+  const kind = first && at === 0 && zoneOf(first.text);
+  const below = parts.slice(1, others[0] && parts.indexOf(others[0]));
+  // So does "# Agenda" above nothing but sentences, since it heads no list of topics.
+  const isBare = first && (kind === 'minutes' || (kind === 'agenda' && others[0] && isProse(below)));
   const inText = titleInText(parts, isBare && isTop && others.length > 0 ? 1 : 0);
   if (!isFree(inText?.title ?? '')) return { title: page.title, titleLine: 1, parts };
   for (const { line, text, nodes } of parts.slice(0, 8).flatMap(numberedLines)) {
@@ -94,6 +97,10 @@ export function findTitle(page: Page, fileName: string): TitledPage {
 
 /** A reference such as "AGM23-B". */
 export const isCode = (text: string): boolean => /^(?=.*\d)\p{Lu}[\p{Lu}\d/_.-]{1,30}$/u.test(text);
+
+const isProse = (parts: readonly PagePart[]): boolean =>
+  parts.length > 0 &&
+  parts.every((part) => part.kind === 'text' && !part.nodes.some(isList) && partText(part).endsWith('.'));
 
 /** What may stand above a title: a date, a reference, a stamp, a block of code. */
 function isFiller(part: PagePart): boolean {
