@@ -1,5 +1,8 @@
-// Late and stray lines (moved-lines.ts) as doubts. They keep their own mechanism: a record has them under the confidential item
-// until Print keeps them where they were written. Leave out ends the question, and takes back a Print of a late line.
+// Asks, before publishing, about lines that stand in a public item but may belong to a confidential one: their writer had not yet
+// learned that the meeting, or the lines around them, had moved there (moved-lines.ts). Each such question is a *doubt*.
+//
+// Exports put such a line under the confidential item. The answer Print keeps it where it was written. The answer Leave out ends
+// the question, and takes back an earlier Print.
 
 import * as Y from 'yjs';
 import type { Doubt } from '../domain/doubts/answers.ts';

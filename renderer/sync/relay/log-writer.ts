@@ -3,7 +3,7 @@
 // A record takes along all earlier changes that the log lacks, including other people's that came over a direct link. So
 // no record depends on a later one, and a peer that cannot reach the relay is stored through those that can.
 //
-// A page that is busy with keys runs no timer and reads no reply for seconds, so a key itself sends what is overdue. The relay
+// A page that is busy with keys runs no timer and reads no reply for seconds, so a keystroke itself sends what is overdue. The relay
 // may refuse one record and store the next, which therefore repeats all unacknowledged changes. Snapshots, catch-ups and
 // retries wait until nothing is in flight: a snapshot cannot replace a record that it has not read.
 
@@ -82,10 +82,11 @@ export function writeLog(
   let isCompacting = false;
   /** The room's quota is used up, and a snapshot may free the space of the records that it replaces. */
   let needsSpace = false;
-  /** A newcomer's first upload holds nothing that was written apart, so the others need not treat it as a merge. */
+  /** A newcomer's first upload holds no edit that is concurrent with the log's, so the others need not treat it as a merge. */
   let isNewcomer = isEmptyDocument(doc);
   let erasuresFinished = 0;
   let refusal: LogWriter['refusal'] = null;
+  /** When the next upload is due. Infinity if none is, and minus infinity if the next reply or keystroke is to try again. */
   let due = Number.POSITIVE_INFINITY;
   const records = createRecordSender(log);
   const flushLater = debounce(flush);
@@ -94,6 +95,7 @@ export function writeLog(
   const isIdle = (): boolean => flights.size === 0 && !isCompacting;
   /** What a snapshot would cover. `null` when the document lacks part of the log. */
   const coverable = (): Cursor | null => (reader.overflowed ? null : reader.cursor);
+  /** Whether erased text is left in records of the log, and a snapshot of ours could replace them. */
   const hasLeftovers = (): boolean => reader.hasLeftovers && coverable() !== null;
   const forwardMs = (): number => FORWARD_MS * (1 + Math.random());
 
@@ -109,6 +111,7 @@ export function writeLog(
   function scheduleNext(): void {
     if (refusal) schedule(RETRY_MS);
     else if (needsSpace) schedule(0);
+    // A page that cannot keep up with its typist sends a few times a second, on its beat.
     else if (ownFlushed < ownChanges && isBetweenBeats()) atBeat(scheduleNext);
     else if (ownFlushed < ownChanges) schedule(isUrgent() ? 0 : BATCH_MS);
     else if (outbox?.length !== 0) schedule(forwardMs());

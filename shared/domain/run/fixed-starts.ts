@@ -1,6 +1,7 @@
 // The fixed starts that are still ahead of a running day. The timer, the agenda and the warning all read them here, so
-// that they tell one schedule: a break lasts until the fixed start that follows it, and a pinned one that
-// begins early until its planned end. Knows no clock.
+// that they tell one schedule. A start is fixed, or *pinned*, if the agenda gives its time.
+//
+// A break lasts until the fixed start that follows it. A break that has a fixed start itself, and begins early, lasts until its planned end.
 
 import { momentOf } from '../calendar/day-clock.ts';
 import type { Day } from '../meeting.ts';
@@ -37,6 +38,7 @@ export function turnsAhead(live: RunItem, run: RunState, zone: TimeZone, more = 
   const turns = toCome
     .sort((a, b) => Number(isDayEnd(a)) - Number(isDayEnd(b)))
     .map((turn): FixedTurn => {
+      // The slots of the round that is running have no fixed start from that round.
       const from = fixedFrom(turn.round === live.item.id ? { ...turn, round: null } : turn, plan);
       const announced = from === null ? null : momentOf(date, from, zone);
       return { ...turn, announced, pin: announced };
@@ -54,7 +56,10 @@ export function turnsAhead(live: RunItem, run: RunState, zone: TimeZone, more = 
   return { turns, breakEnd: isEarly ? ((momentOf(date, to, zone) + added) as Instant) : null };
 }
 
-/** The first slot of a round has the round's fixed start, unless the round has begun without it. */
+/**
+ * A turn's fixed start, from the planned times by item (`DayPlan.slots`). One that was jumped over (`isLate`) has none.
+ * A round's first speaker has the round's fixed start, unless the round has begun without them.
+ */
 function fixedFrom({ item, round, block, isLate }: Turn, { slots }: DayPlan): number | null {
   const own = slots.get(item.id);
   const first = block.items.find(({ id }) => id === round)?.slots.find(({ cancelled }) => cancelled === null);

@@ -19,13 +19,13 @@ const LINK = new RegExp(String.raw`${WEB_ADDRESS.source}(?:[À-ɏ][\wÀ-ɏ-]*)?`
 export interface Access {
   /** The meeting's stored ways to join. */
   readonly ways?: readonly JoinWay[] | undefined;
-  /** A row's call link, without its query. */
+  /** For a row of a list of meetings or action items, the link to its meeting's call, without the query. */
   readonly callLink?: string | undefined;
   /** What stands for a repeat of a stored code. */
   readonly gap?: string | undefined;
 }
 
-/** Sorts what the detector of codes finds into known secrets and doubts. */
+/** `known` gives what is cut from a line without asking. `code` gives all that looks like a passcode, for the user to be asked about. */
 export function accessRules(
   { links, lines }: CallSecrets,
   { ways = [], callLink = '', gap = GAP }: Access = {},
@@ -48,6 +48,7 @@ export function accessRules(
     known: ({ text, root }) => [
       ...linkCuts(text),
       ...codesIn(text).flatMap(([from, to]): Cut[] => {
+        // The line is itself one of the stored ways to join.
         if (root === 'logistics') return [[from, to, '…']];
         return isStored(text.slice(from, to)) ? [[from, to, gap]] : [];
       }),

@@ -1,4 +1,5 @@
-// The PDF sets numbers apart by type and position. Here punctuation does, as in minutes that people type and importers read.
+// Punctuates the numbers of items, decisions and action items for readable Markdown and pasted HTML, as people type them and
+// importers read them. The PDF's layout, which these start from, sets them apart only by type and position.
 
 import { bold, paragraph, spans } from '../layout/blocks.ts';
 import type { Block, BoxBlock, HeadingBlock, Span } from '../layout/model.ts';
@@ -14,6 +15,7 @@ export function numberedTitle({ anchor = '', spans: parts }: HeadingBlock): read
 /** Gives "Decision D1: Ship it" and "Ana: Call Ben (A1), due 5 Jan 2027". Only the box of a numbered line has an anchor. */
 export function numberedLine({ anchor, blocks }: BoxBlock): readonly Block[] {
   const [first, ...details] = blocks;
+  // The layout's spans: a label or a checkbox (`tick`), a space, the number, the words, and any facts in grey (`dim`).
   const [lead, , number, ...content] = anchor && first?.type === 'paragraph' ? first.spans : [];
   if (!lead || !number) return blocks;
   // With a colon, the importer would part a motion from the result under it.

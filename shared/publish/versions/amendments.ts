@@ -28,8 +28,8 @@ const WHOLE = {
   absenceReasons: true,
   days: null,
 } as const;
-/** Of a laid-out line: what is no formatting. */
-const NO_LOOK: ReadonlySet<string> = new Set(['anchor', 'to', 'webTo', 'note', 'tick']);
+/** The fields of a laid-out line that do not count as its formatting. */
+const NOT_FORMATTING: ReadonlySet<string> = new Set(['anchor', 'to', 'webTo', 'note', 'tick']);
 
 interface Line {
   readonly words: string;
@@ -51,6 +51,7 @@ function amendmentsOf(
 ): readonly Amendment[] {
   const approved = latestPublished(meeting)?.approved;
   if (!approved?.isAmended) return [];
+  // `asVersion` marks a stored, published version, which carries the state that it amends.
   const opened = meeting.asVersion ? null : openVersion(meeting, approved);
   const before = opened?.ok ? opened.value.record : meeting.asVersion?.amends;
   const unlisted = [{ place: '', before: '', after: t('otherAmendments') }];
@@ -58,9 +59,9 @@ function amendmentsOf(
   const secret = new Set(
     [before, meeting].flatMap((state) => [...confidentialItems(withDoubtedTitles(state).days)]),
   );
-  // Both states are screened alike, so that an answer is no amendment.
+  // Both states get the same answers on what to print, so that a later Print or Leave out is no amendment.
   const answers = overlay(meeting.answers, before.answers);
-  // Without its series, a meeting does not know what it approved.
+  // `meeting.approved` lists the earlier minutes that this meeting approved. Without its series, it lacks that list.
   const stated =
     meeting.asVersion || meeting.approved ? meeting : { ...meeting, approved: before.approved ?? [] };
   // A reviewed action item counts where this meeting's own notes or updates on it differ. The rest is other meetings' text.
@@ -110,7 +111,7 @@ function amendmentsOf(
 function flatten(blocks: readonly Block[], struck: (text: string) => string): readonly Line[] {
   let place = '';
   const line = (text: string, laidOut: unknown): readonly Line[] => {
-    const look = JSON.stringify(laidOut, (key, value: unknown) => (NO_LOOK.has(key) ? undefined : value));
+    const look = JSON.stringify(laidOut, (key, value: unknown) => (NOT_FORMATTING.has(key) ? undefined : value));
     return text.trim() ? [{ words: text.trim(), id: null, place, look }] : [];
   };
   const linesOf = (block: Block): readonly Line[] => {

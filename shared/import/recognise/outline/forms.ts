@@ -1,4 +1,5 @@
 // Tables that only lay out a page, as in Word's templates, become the lines that they would be without their frame.
+// A *form* is such a table of labels and values. A label's *zone* is what it announces, such as the date or the attendees.
 
 import { readTime } from '../../../grammar/times.ts';
 import { firstLine } from '../../tree/first-line.ts';
@@ -51,7 +52,7 @@ function pairsOf(row: PageRow): [PageCell, PageCell][] {
   return pairs.length * 2 === cells.length ? pairs : fieldsOf(row);
 }
 
-/** Whether it only tells one time in several places: its columns are a time, a place or zone, and perhaps a day. */
+/** Whether it only tells one time in several places: its columns are a time, a place or time zone, and perhaps a day. */
 export function isClockTable(part: PagePart): boolean {
   const heads =
     part.kind === 'table' && part.rows[0] ? filledCells(part.rows[0]).map(({ text }) => text) : [];
@@ -123,10 +124,9 @@ function unfold(table: PageTable, index: number): PagePart[] {
     (rows.every((row) => filledCells(row).length < 2) ||
       rows.flatMap(filledCells).some(({ text }) => isDateLine(text)));
   const isFrame = index < 3 && rows.every(({ cells }) => cells.length === 1);
-  if (
-    !(isLetterhead || isFrame || (fields.length * 3 >= form.length && (hasTopic || (hasFact && index < 5))))
-  )
-    return [table];
+  // A table with few fields holds data. One with a date or attendees describes the meeting only at the head of the page.
+  const isForm = fields.length * 3 >= form.length && (hasTopic || (hasFact && index < 5));
+  if (!(isLetterhead || isFrame || isForm)) return [table];
   const rest = rows.slice(form.length);
   return [...form.flatMap(rowParts), ...(rest[0] ? [{ ...table, line: rest[0].line, rows: rest }] : [])];
 }
