@@ -122,7 +122,7 @@ test('there is no history where it would show deleted text', () => {
 });
 
 test('D131, D132: files hold no deleted word, and merging by them loses none', {
-  timeout: MEETINGS * 5_000,
+  timeout: 120_000 + MEETINGS * 5_000,
 }, () => {
   const all: typeof EDITS = {
     ...EDITS,

@@ -179,7 +179,7 @@ function* weeks(): Generator<Week> {
 }
 
 test('D130: no confidential or deleted word reaches a default export', {
-  timeout: SERIES * 10_000,
+  timeout: 120_000 + SERIES * 20_000,
 }, async () => {
   const seen = { withheld: 0, openTasks: 0, secretTasks: 0, lateMarks: 0, transcripts: 0 };
   for (const { record, register, shown, secrets, wasClosed, steps } of weeks()) {

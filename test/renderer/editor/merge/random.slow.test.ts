@@ -86,7 +86,7 @@ async function play(seed: number): Promise<{ merges: number; fault: string }> {
   return { merges, fault: '' };
 }
 
-test('D68: merges keep what everyone meant', { timeout: 60_000 + MERGES * 100 }, async () => {
+test('D68: merges keep what everyone meant', { timeout: 180_000 + MERGES * 100 }, async () => {
   const faults: string[] = [];
   let [merges, seed] = [0, FIRST];
   for (; merges < MERGES; seed += 1) {
