@@ -204,7 +204,7 @@ test('versions and approval', async () => {
 
   await page.goto(first);
   await page.getByText(own('Slates cost 4500 in spring')).waitFor();
-  await tourSuggestion(page.locator('[data-findable]').last(), 'Slates', 'Tiles');
+  await tourSuggestion(page.locator('[data-findable]', { hasText: own('Slates') }), 'Slates', 'Tiles');
   await pressExactly(threadOn(page, own('Slates')), 'comments.action.accept');
   await shown(page, 'app.edit.locked');
   await checkEveryWay(page, 'approval-locked', names);
