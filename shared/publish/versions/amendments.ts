@@ -111,7 +111,9 @@ function amendmentsOf(
 function flatten(blocks: readonly Block[], struck: (text: string) => string): readonly Line[] {
   let place = '';
   const line = (text: string, laidOut: unknown): readonly Line[] => {
-    const look = JSON.stringify(laidOut, (key, value: unknown) => (NOT_FORMATTING.has(key) ? undefined : value));
+    const look = JSON.stringify(laidOut, (key, value: unknown) =>
+      NOT_FORMATTING.has(key) ? undefined : value,
+    );
     return text.trim() ? [{ words: text.trim(), id: null, place, look }] : [];
   };
   const linesOf = (block: Block): readonly Line[] => {
