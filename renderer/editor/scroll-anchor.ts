@@ -139,7 +139,7 @@ function linesFrom(scroller: HTMLElement, edge: number): Measure[] {
 
 /** On a page of many items, only the lines of one decide: the selected one in the upper half of the view, or else the first. */
 function sectionAt(scroller: HTMLElement, edge: number): Element | undefined {
-  const sections = [...scroller.querySelectorAll(':scope > [data-all-notes] > *')];
+  const sections = [...(scroller.querySelector(':scope > [data-all-notes]')?.children ?? [])];
   const first = bisect(sections, (section) => section.getBoundingClientRect().bottom <= edge);
   const middle = bisect(sections, (section) => topOf(section) < edge + scroller.clientHeight / 2);
   return sections.slice(first, middle).find((each) => each.hasAttribute('data-selected')) ?? sections[first];

@@ -92,6 +92,22 @@ test('a distant item shows its text without an editor, at the height that it has
   expect((await distant.boundingBox())?.height).toBeCloseTo(present(before).height, 0);
 });
 
+test('the browser skips a distant item, whose height still follows the width of the window', async () => {
+  const distant = section(reader, 5);
+  const isSkipped = () =>
+    distant
+      .getByText('Point 5.59')
+      .evaluate((line) => !line.checkVisibility({ contentVisibilityAuto: true }));
+  const height = () => distant.evaluate((box) => box.clientHeight);
+  await expect.poll(isSkipped).toBe(true);
+  const [size, before] = [present(reader.viewportSize()), await height()];
+  await reader.setViewportSize({ ...size, width: 340 });
+  await expect.poll(height).toBeGreaterThan(1.3 * before);
+  await expect.poll(isSkipped).toBe(true);
+  await reader.setViewportSize(size);
+  await expect.poll(height).toBe(before);
+});
+
 test('a click in the agenda lands on the heading, also of the last item', async () => {
   const tops: number[] = [];
   for (const name of ['Item 9', 'Item 5', 'Item 8']) {

@@ -44,7 +44,7 @@ export function useFollowScroll(sheet: RefObject<HTMLElement | null>): void {
   const reveal = (part: Element | null): void => {
     const anchor = anchorOf();
     if (!anchor || !part) return;
-    anchor.settle();
+    anchor.catchUp();
     const [view, { bottom }] = [anchor.scroller.getBoundingClientRect(), part.getBoundingClientRect()];
     const room = ROOM * view.height;
     const isAbove = bottom < view.top + TOOLBAR;

@@ -1,7 +1,7 @@
 // One item on the meeting's page. It shows what it contains, and its controls while it is selected.
 
 import { Lock } from 'lucide-react';
-import { memo, type ReactNode, useEffect, useRef, useState } from 'react';
+import { memo, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { itemText } from '../../../../shared/doc/texts.ts';
 import type { ItemId } from '../../../../shared/domain/ids.ts';
 import type { FoundItem } from '../../../../shared/domain/plan/find-item.ts';
@@ -25,6 +25,7 @@ import { useRun } from '../run-context.tsx';
 import { usePeople } from '../use-names.ts';
 import styles from './notes.module.css';
 import { SectionMinutes } from './section-minutes.tsx';
+import { skipWhenStill } from './skip-when-still.ts';
 import type { Distance, Distances } from './use-distances.ts';
 
 interface SectionProps {
@@ -42,6 +43,10 @@ export const NotesSection = memo(function NotesSection(props: SectionProps): Rea
   const [isSelected, isFolded] = [shown?.item.id === id, folded.has(id)];
   if (isSelected && measured === 'unread') setDistance('far');
   const distance = isSelected ? 'near' : measured;
+  useLayoutEffect(
+    () => (box.current && distance === 'far' ? skipWhenStill(box.current) : undefined),
+    [distance],
+  );
   return (
     <div
       ref={box}
