@@ -1,5 +1,6 @@
-// The stored answers to doubts (publish/doubts/screen.ts). An entry names its words by the ids of their characters, or by their
-// entity and field, and holds neither the words nor a hash of them. Answers are outside undo, the lock and the seal.
+// Reads and writes the answers, Print or Leave out, to *doubts*: passages that may be secret (publish/doubts/screen.ts). An entry
+// names its words by the ids of their characters, or by their entity and field, and holds neither the words nor a hash of them.
+// Answers are outside undo, the lock and the seal.
 
 import type * as Y from 'yjs';
 import { entriesOf } from '../crdt/internals.ts';

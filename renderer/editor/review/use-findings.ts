@@ -1,3 +1,5 @@
+// Follows what a merge has left for people to decide in one text, such as conflicts, and announces changes to screen readers.
+
 import type { Editor, EditorEvents } from '@tiptap/core';
 import { useEffect, useState } from 'react';
 import type * as Y from 'yjs';

@@ -1,4 +1,5 @@
-// What the grammar reads in a line near the caret without being sure, and making it so. Positions and nodes only.
+// Suggests a kind for a line near the caret, such as action item, or assignees or a due date for it, and applies a suggestion
+// that the user accepts. It draws nothing.
 
 import type { Editor } from '@tiptap/core';
 import type { ResolvedPos } from '@tiptap/pm/model';
@@ -25,7 +26,7 @@ export type Offer = Offered & {
   readonly line: string;
 };
 
-/** Of the line above the caret, which one may just have ended, or else of its own. `isOpen` is asked of each. */
+/** The suggestion for the line above the caret, which may just have been ended, or else for the caret's line. `isOpen` must allow it. */
 export function findOffer(
   state: EditorState,
   writing: Writing,

@@ -97,7 +97,7 @@ export function FilesProvider({ children }: { readonly children: ReactNode }) {
   useOffered(
     isClosed ? [] : [{ id: 'files', label: t('common.files'), isRare: true, run: filesView.showAll }],
   );
-  // Texts keep what they were given: it must not change with the name that somebody gives themselves.
+  // Editors keep the first `images` that they get, so that object must outlast a change of the user's name.
   const attach = useRef(forText);
   attach.current = forText;
   const images = useMemo(

@@ -1,3 +1,6 @@
+// Warns that an export is about to print old wording, which the minutes no longer have and which may have been taken out as
+// secret.
+
 import { type ReactNode, useMemo } from 'react';
 import { t } from '../../../shared/i18n/translate.ts';
 import type { PublishOptions } from '../../../shared/publish/publish-options.ts';

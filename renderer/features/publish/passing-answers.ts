@@ -1,5 +1,5 @@
-// Answers that no document could store, as for an action item of a meeting that the user may not edit. They hold in this window,
-// and a version that is published meanwhile stores them.
+// Keeps in memory those answers to Publish's question "Print or leave out?" that no document could store, as for an action item
+// of a meeting that the user may not edit. They hold in this window, and a version that is published meanwhile stores them.
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type Answer, asAnswers, overlay } from '../../../shared/domain/doubts/answers.ts';

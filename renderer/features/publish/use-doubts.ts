@@ -1,4 +1,5 @@
-// The doubts about the copies that a view can make, and their answers. It works on the open meeting, which may be a closed session.
+// Finds the passages that may be secret (*doubts*) in the exports that a view can make, and stores the user's answers. It works
+// on the open meeting, which may be a closed session.
 
 import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';

@@ -1,4 +1,5 @@
-// A relay on this computer, or one without a disk, is no copy. So devices that sync in the background say what they have.
+// Lets devices that sync in the background tell each other which changes they have. A relay on this computer, or one without a
+// disk, does not count as another copy.
 
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import { isSha256 } from '../../../shared/domain/files/file-pieces.ts';

@@ -1,4 +1,5 @@
-// Whoever knows of refused changes tells newcomers. Each waits a random time, and leaves out what another has said meanwhile.
+// Tells devices that connect later which changes a relay has refused. Each device waits a random time, and leaves out what
+// another has said meanwhile.
 
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import type { Changes } from '../../sync/relay/coverage.ts';

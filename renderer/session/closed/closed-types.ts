@@ -1,4 +1,5 @@
-// What the screens see of closed sessions. `S` is an open meeting, whose type this layer cannot import.
+// The state and commands of closed sessions, as the screens use them. A closed session is a second document that holds an agenda
+// item's words for chosen readers only (reconcile.ts has the model). `S` is a loaded meeting, whose type this layer cannot import.
 
 import type { StoreApi } from 'zustand/vanilla';
 import type { Result } from '../../../shared/base/result.ts';

@@ -1,3 +1,6 @@
+// Creates the document of a closed session on this device, and keeps its *frame* current: the title, date and people that it
+// copies from the ordinary meeting around it.
+
 import { frameOf, writeFrame } from '../../../shared/doc/closed/closed-meeting.ts';
 import type { Founding } from '../../../shared/domain/closed/entries.ts';
 import type { ItemId } from '../../../shared/domain/ids.ts';

@@ -1,5 +1,6 @@
-// A reader may be typing in an item at the moment when a colleague closes it. Their last keys then reach the session with a later
-// move. Until they have, the session takes no keys on this device, and after that typing goes on behind the last of them.
+// Keeps a user's typing in order while their item becomes a closed session. A reader may be typing in an item at the moment when
+// a colleague closes it. Their last keys then reach the session with a later move. Until they have, the session takes no keys on
+// this device, and after that typing goes on behind the last of them.
 
 import * as Y from 'yjs';
 import { copiesIn } from '../../../shared/doc/closed/char-copies.ts';

@@ -1,5 +1,5 @@
-// A published version asks about a line that has since moved into a confidential item. Only a reader's device can tell that of a
-// closed session, so it stores which lines those are.
+// Finds the lines of published minutes that have since moved into a closed session, so that exports can ask about them. Only a
+// device that reads the session can tell, so it stores which lines those are.
 
 import type * as Y from 'yjs';
 import { debounce } from '../../../shared/base/debounce.ts';

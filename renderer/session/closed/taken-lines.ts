@@ -1,4 +1,5 @@
-// A reader who is removed still sees what they wrote, because its last words may have reached nobody.
+// Lists a user's own lines in a closed session. Somebody who is removed from its readers is still shown those, because what they
+// typed last may have reached nobody.
 
 import type * as Y from 'yjs';
 import { itemText } from '../../../shared/doc/texts.ts';

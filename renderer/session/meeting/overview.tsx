@@ -1,4 +1,5 @@
-// Plan and Run both show the overview, and a feature draws it: the app hands it down.
+// Shows the meeting's overview, the text under its title, in Plan and Run. Features cannot import each other, so the app provides
+// the element through a context.
 
 import { createContext, type ReactNode, use } from 'react';
 

@@ -1,4 +1,5 @@
-// Run shows the results of an ended meeting, and Publish's code draws them: the app hands them down.
+// The context through which the app gives Run the results of an ended meeting, which are a component of Publish. Features cannot
+// import each other.
 
 import { createContext, type ReactNode } from 'react';
 

@@ -1,3 +1,7 @@
+// Removes erased text from this device's disk. An *erasure* is a mark in a meeting's document that asks every device to forget
+// its deleted text for good. The *holders* are the places on this device that may still have that text (storage/holders.ts). A
+// setting records an unfinished erasure, so that it is repeated after a crash.
+
 import type * as Y from 'yjs';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { erasuresOf } from '../../../shared/doc/schema.ts';
@@ -65,6 +69,7 @@ export function followErasures(
         settings.get(entriesKey(id)),
         db.meetings.get(id),
       ]);
+      // The saved field entries and the meeting's row each count the erasures that they have followed.
       if (begun > 0 || entries.erasures < erasures.length || row?.erasures !== erasures.length)
         await eraseAll(false);
     });

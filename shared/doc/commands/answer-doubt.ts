@@ -1,4 +1,5 @@
-// Stores an answer where its kind of doubt keeps it.
+// Stores the answer, Print or Leave out, to a *doubt*: a passage that may be secret. Where it is stored depends on the doubt's
+// kind.
 
 import type * as Y from 'yjs';
 import { answersTo, type Doubt } from '../../domain/doubts/answers.ts';

@@ -1,3 +1,5 @@
+// Matches the list of a closed session's readers with the meeting's people. A *seat* is one entry of that list.
+
 import type { PersonId } from '../ids.ts';
 import { claimIn, lineOf, type Roster } from '../people/claims.ts';
 import { foldName } from '../people/person-search.ts';

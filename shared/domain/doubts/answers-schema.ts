@@ -1,3 +1,5 @@
+// Validates the stored answers to Publish's question about a passage that may be secret: Print or Leave out.
+
 import * as v from 'valibot';
 import { DOUBT_KINDS, type PlacedAnswer } from './answers.ts';
 

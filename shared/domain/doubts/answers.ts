@@ -1,4 +1,5 @@
-// Doubts and their answers as plain data. publish/doubts/screen.ts explains the model.
+// The types of doubts and their answers. A *doubt* is a passage that may be secret, and its answer is Print or Leave out.
+// publish/doubts/screen.ts explains the model.
 
 import { linesIn, type Range } from './lines.ts';
 

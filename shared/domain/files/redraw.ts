@@ -1,4 +1,5 @@
-// How a host with a canvas is asked to turn, scale or crop a picture.
+// The type of the function that turns, scales or crops a picture. The browser and the command line each implement it with their
+// canvas.
 
 export type Matrix = readonly [a: number, b: number, c: number, d: number, e: number, f: number];
 
@@ -17,5 +18,5 @@ export interface Drawing extends Size {
 /** Decodes a picture, draws it as `plan` says and encodes it as a `data:` address. Rejects where it cannot. */
 export type Redraw = (bytes: Uint8Array, plan: (size: Size) => Drawing) => Promise<string>;
 
-/** Drawing takes four bytes for each. */
+/** Drawing takes four bytes for each pixel. */
 export const MAX_PIXELS = 250e6;

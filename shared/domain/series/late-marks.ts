@@ -1,5 +1,5 @@
-// What is confidential in an earlier meeting of the series is so in a later one too (RULES.md, D130). Tasks need no such
-// rule, because they are not copied. Standing items and topics from the inbox do, and so do the copies of older releases.
+// Finds what a meeting must mark as confidential because an earlier meeting of its series does (RULES.md, D130). That concerns
+// standing items, topics from the inbox and the copies that older releases made. Tasks are not copied, so they need no such rule.
 
 import type { MeetingId } from '../ids.ts';
 import type { MeetingRegister } from '../registers/register-lines.ts';

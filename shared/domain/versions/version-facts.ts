@@ -1,3 +1,5 @@
+// The types that describe a published version of the minutes: its approval, and what has changed since.
+
 import type { Doubt, PlacedAnswer } from '../doubts/answers.ts';
 import type { MeetingId, PublicationId } from '../ids.ts';
 import type { CalendarDate, Instant } from '../time.ts';

@@ -1,4 +1,5 @@
-// Ways to join, the place and the policy on slides, one entry a line or column of the page.
+// Reads an imported page's practical details: ways to join the call, the place, and its note on slides. Each line or table column
+// is one entry.
 
 import type { JoinWayId, NewId } from '../../domain/ids.ts';
 import type { JoinWay, JoinWayKind } from '../../domain/meeting.ts';

@@ -21,7 +21,7 @@ const AGENDA = /\b(?:agenda|tagesordnung\w*|ordre du jour|orden del dia)\b(?!\+)
 /** An item that deals with the agenda, or the agenda of another day. */
 const ABOUT_AGENDA =
   /review|bash|consent|future|addition|change|amend|accept|agree|genehmig|feststell|aproba/;
-/** With one of these, even a numbered title may only group the topics: "3. Other topics". */
+/** Words of a heading that only groups topics, even if it is numbered: "3. Other topics". */
 const GROUPS = /^(?:topics|items|discussions|themen|sujets|temas)$/;
 const GATHERING = /meeting|minutes|agenda|\bcall\b|telecon|sitzung|versammlung|protokoll|reunion|assembl/;
 /** Most meetings have these without listing them. */

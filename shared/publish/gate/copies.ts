@@ -1,4 +1,5 @@
-// What is written like an export of Publish, but where nobody sees a switch or a warning.
+// Redacted copies of a meeting for the exports that ask the user nothing: the browser's Print, and the Markdown folder that is
+// written in the background. They leave out confidential items, and every passage that may be secret and that nobody has allowed.
 
 import type { DisclosureTest } from '../../domain/files/confidential-quotes.ts';
 import type { MeetingRecord } from '../../domain/meeting.ts';
@@ -12,7 +13,7 @@ import { asPublic, type Public } from './public.ts';
 
 const NEVER_IN_FOLDER = { dialIn: false, absenceReasons: false, comments: false } as const;
 
-/** Has neither confidential items nor the words of an open doubt. */
+/** `discloses` finds quotations of confidential talk, where the meeting has a transcript. */
 export function unaskedCopy(
   record: MeetingRecord,
   options: PublishOptions,

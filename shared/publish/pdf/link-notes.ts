@@ -13,7 +13,7 @@ export interface LinkNotes {
   spareLines(): number;
 }
 
-/** A mark takes no room if its address is among the last few that did, so no page has more of those than this. */
+/** A repeated link reserves no room for its note if its address is among this many that reserved room last. */
 const MOST_SPARE_LINES = 3;
 /** An address of this many characters fits one line. */
 const ONE_LINE = 100;

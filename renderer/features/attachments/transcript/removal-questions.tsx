@@ -1,4 +1,5 @@
-// Without its transcript, nothing can tell that a line repeats confidential talk. So its open doubts are answered before it goes.
+// Before a transcript is removed, asks whether to print the lines that seem to quote its confidential talk. Without the
+// transcript, nothing could find them again.
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { answerDoubt } from '../../../../shared/doc/commands/answer-doubt.ts';

@@ -1,3 +1,6 @@
+// Decides whether Run puts the caret into the minutes after an event, such as a press on a control. use-typing-focus.ts collects
+// the facts.
+
 import type { Reason } from '../../../editor/open-minutes.ts';
 
 export type Grant = 'anybody' | 'note-taker' | 'nobody';

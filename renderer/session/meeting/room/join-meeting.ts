@@ -1,4 +1,4 @@
-// Joining by an invite, before the meeting is opened: a place for it on this computer, and its room.
+// Accepts an invite before its meeting is opened: adds the meeting to the library, and stores the keys and servers to sync it with.
 
 import type { Invite } from '../../../../shared/invite/invite.ts';
 import { isPeerAddress } from '../../../../shared/invite/peer-address.ts';
@@ -18,7 +18,7 @@ export function prefetchConnection(): void {
 
 /** Connects while the meeting is being opened. A socket that nobody takes over closes by itself. */
 export function dialAhead({ relays }: Pick<Services, 'relays'>, invite: Invite): void {
-  // Which stand-ins are dialled is decided by the meeting's routes.
+  // Only sync servers. The open meeting decides which members' computers it connects to.
   const servers = invite.relays.filter((address) => !isPeerAddress(address));
   relays?.hub().then(
     ({ pool }) => pool.use(servers, () => () => {})(),

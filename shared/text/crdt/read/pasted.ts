@@ -1,4 +1,5 @@
-// Words that are cut into another text are copied. Where somebody edited the original meanwhile, the copy is disputed too.
+// Finds conflicts in words that were cut from one text and pasted into another. Such words are copied, so where somebody edited
+// the original meanwhile, the copy is disputed too.
 
 import * as Y from 'yjs';
 import { findItem } from '../../../crdt/internals.ts';
