@@ -73,6 +73,7 @@ export function useIsOnRecord(): boolean {
   return useMeeting((meeting) => isOnRecord(services, doc, meeting));
 }
 
+/** False while somebody who has joined still waits for parts of the meeting. */
 export function useIsWhole(): boolean {
   const { sync } = useOpenMeeting();
   return useStore(sync.status, () => isWhole(sync));

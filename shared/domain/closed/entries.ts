@@ -1,5 +1,6 @@
-// Who reads a closed session, and in which room (docs/sync-protocol.md, Closed sessions).
-// The whole model and its terms are at the head of renderer/session/closed/reconcile.ts.
+// Works out who may read a closed session, and which of its rooms is still safe to use (docs/sync-protocol.md, Closed sessions).
+// A *closed session* is a second document that holds an agenda item's words for chosen *readers*. The *open meeting* is the
+// ordinary one around it. A *room* is an encrypted log on a relay. renderer/session/closed/reconcile.ts has the whole model.
 //
 // An open meeting holds signed *entries*, which are only ever added. Each says who belongs to one session as its signer knew
 // it, and seals the keys of one room to some of them. A session is the merge of its entries, in any order.
@@ -37,7 +38,7 @@ const ENTRY = v.object({
   session: MEETING,
   open: MEETING,
   item: idOf<ItemId>(),
-  /** The session from which a standing item's inherits its readers, or `null`. */
+  /** For a standing item, the series' session from which this one inherits its readers; else `null`. */
   parent: v.nullable(MEETING),
   /** The founder's key and a random id; '' with a parent. */
   origin: TEXT,
@@ -170,7 +171,7 @@ function sessionOf(entries: readonly Entry[]): Session {
   };
 }
 
-/** In the order in which this device learned of them, so that a later one takes over nobody's typing. */
+/** In the order in which this device learned of them, so that a user's editor does not switch to one that arrives later. */
 export function sessionsIn(accepted: readonly Signed[]): readonly Session[] {
   const entries = accepted.flatMap(([, json]) => parseEntry(json) ?? []);
   return [...Map.groupBy(entries, ({ session }) => session).values()].map(sessionOf);
@@ -181,7 +182,7 @@ export function closedIn(sessions: readonly Session[], meeting: MeetingId | unde
   return sessions.filter(({ open, isReopened }) => open === meeting && !isReopened);
 }
 
-/** The sessions of the same item that have the same readers, this one included. The first takes the others' words. */
+/** The sessions of the same item that have the same readers, this one included. The others are merged into the first. */
 export function twinsOf(session: Session, all: readonly Session[]): readonly Session[] {
   const nameOf = ({ open, item, isReopened, readers }: Session): string =>
     [open, item, isReopened, ...readers.map(({ id, role }) => `${id} ${role}`).sort()].join();

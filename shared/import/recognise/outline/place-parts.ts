@@ -1,5 +1,7 @@
-// Gives each part of a page its section. A heading is an agenda item unless both its words and its content say otherwise, so
-// text that no recogniser understands stays in place under its heading.
+// Walks the headings of an imported page, and labels each text and table with its *zone*: what it is about, such as the agenda or
+// the attendees. A heading of the agenda also gets a *role*: it opens a day, a `block` of items or an item, or lies `inside` one.
+// A heading is an agenda item unless both its words and its content say otherwise, so text that no recogniser understands stays
+// under its heading. `isOwn` says that Quorum exported the page.
 
 import { message } from '../../../i18n/message.ts';
 import type { ReportDraft } from '../../report/fidelity-report.ts';
