@@ -106,10 +106,12 @@ function Numerals({ counting, ...rest }: { readonly counting: Counting; readonly
   useLayoutEffect(() => {
     // Written in place: a new node would have the browser look at every `:has()` rule above it.
     const digits = new Text();
-    shown.current?.replaceChildren(digits);
     const show = (): void => {
       const words = numerals(liveClockAt(run, ticker.read()), counting);
-      if (digits.data !== words) digits.data = words;
+      if (digits.data === words) return;
+      digits.data = words;
+      // A browser that translates the page takes the node out.
+      if (digits.parentNode !== shown.current) shown.current?.replaceChildren(digits);
     };
     const stop = ticker.subscribe(show);
     show();
