@@ -86,7 +86,7 @@ export function MarkdownFolderGroup({ disk }: { readonly disk: MarkdownFolders }
             <span className={styles.title}>
               {path}
               <span role="status" className={styles.outcome}>
-                {problems.join(' ') || t(isBehind ? 'desktop.working' : 'desktop.folder.upToDate')}
+                {problems.join(' ') || t(isBehind ? 'common.working' : 'desktop.folder.upToDate')}
               </span>
             </span>
           }

@@ -40,6 +40,11 @@ export function ConfirmDialog(props: ConfirmDialogProps): ReactNode {
       size="sm"
       footer={
         <>
+          {busy && !words && (
+            <span className={styles.working} role="progressbar" aria-label={t('common.working')}>
+              {t('common.working')}
+            </span>
+          )}
           <Button onPress={onClose}>{t(busy ? 'common.close' : 'common.cancel')}</Button>
           <Button
             variant={props.isDestructive ? 'danger' : 'primary'}

@@ -11,7 +11,7 @@ export interface Task {
 export function useTask(): Task {
   const [state, setState] = useState({ busy: false, message: '' });
   const run = useCallback(async (work: () => Promise<string>) => {
-    setState({ busy: true, message: t('desktop.working') });
+    setState({ busy: true, message: t('common.working') });
     setState({ busy: false, message: await work().catch(errorText) });
   }, []);
   return { ...state, run };
