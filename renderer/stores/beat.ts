@@ -24,6 +24,9 @@ let isBetween = false;
 const waiting = { letters: new Set<() => void>(), messages: new Set<() => void>() };
 const beatLater = throttle(beat);
 
+/** Whether the page failed to keep up with its last keys. */
+export const isStrained = (): boolean => usualWait > WAIT_MS.none;
+
 /** Whether work is to wait for `atBeat`. That lasts from a key on a strained page until the next beat. */
 export const isBetweenBeats = (): boolean => isBetween;
 
@@ -43,7 +46,7 @@ export const BEAT_LISTENERS = {
   keydown: (event: KeyboardEvent): void => {
     if (event.key !== 'Shift' && !isLetterKey(event)) readLetters();
     gauge(event.timeStamp);
-    if (usualWait <= WAIT_MS.none) return;
+    if (!isStrained()) return;
     isBetween = true;
     beatLater.after(Math.max(0, untilBeat()) + KEY_GAP_MS);
   },

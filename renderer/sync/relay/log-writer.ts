@@ -14,7 +14,7 @@ import { isEmptyDocument } from '../../../shared/crdt/internals.ts';
 import { finishErasure } from '../../../shared/doc/erase.ts';
 import { lastErasure, readErasures } from '../../../shared/doc/erasures.ts';
 import type { Cursor, Refusal } from '../../../shared/relay/protocol.ts';
-import { atBeat, isBetweenBeats } from '../../stores/beat.ts';
+import { atBeat, isBetweenBeats, isStrained } from '../../stores/beat.ts';
 import { PeerChange } from '../validation/peer-change.ts';
 import { readUpdate } from '../validation/read-update.ts';
 import { MAX_DOCUMENT, MAX_UPDATE } from '../validation/update-validator.ts';
@@ -183,7 +183,8 @@ export function writeLog(
     if (flights.size === 0) return true;
     let bytes = 0;
     for (const { changes } of flights) bytes += changes?.length ?? Number.POSITIVE_INFINITY;
-    const isOverdue = performance.now() - waitingSince >= OVERDUE_MS;
+    // On a strained page, the letters have waited for the beat before they became a change.
+    const isOverdue = isStrained() || performance.now() - waitingSince >= OVERDUE_MS;
     return isOverdue && flights.size < MAX_IN_FLIGHT && bytes <= MAX_REPEATED_BYTES;
   }
 
@@ -210,6 +211,8 @@ export function writeLog(
       const changes = Y.mergeUpdates(batch);
       const repeated = [...flights].flatMap((flight) => flight.changes ?? []).filter(isMissing);
       void upload(changes, append(Y.mergeUpdates([...repeated, changes]), false));
+      // The browser's signature would not be read before the next beat.
+      if (isStrained()) records.hurry();
     }
   }
 

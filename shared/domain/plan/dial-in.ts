@@ -32,7 +32,8 @@ export const DIALLED: RegExp = /(?:\+|\((?=\d))?\d(?:(?:[ \u00a0().-]|\) | \()?\
 
 /** The lines of a number whose code is in the next paragraph, each with its part. */
 export function codedNumbers(text: string): (readonly [line: string, numbers: readonly string[]])[] {
-  if (!/\d{3}/.test(text)) return [];
+  // `matchAll` works on a copy of the pattern, whose compilation would hold up a key by tens of milliseconds.
+  if (!/\d{3}/.test(text) || !text.match(NUMBER_WITH_CODE)?.some((match) => match.includes('\n'))) return [];
   return [...text.matchAll(NUMBER_WITH_CODE)].flatMap(({ index, 0: match }) => {
     const start = text.lastIndexOf('\n', index) + 1;
     const lines = text.slice(start).split('\n');

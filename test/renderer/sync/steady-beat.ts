@@ -4,7 +4,7 @@ import type * as Beat from '../../../renderer/stores/beat.ts';
 export function steadyBeat(page: {
   isStrained: boolean;
   beatAt: number;
-}): Pick<typeof Beat, 'atBeat' | 'isBetweenBeats'> {
+}): Pick<typeof Beat, 'atBeat' | 'isBetweenBeats' | 'isStrained'> {
   const waiting = new Set<() => void>();
   let isBeating = false;
   const beat = () => {
@@ -13,6 +13,7 @@ export function steadyBeat(page: {
     isBeating = false;
   };
   return {
+    isStrained: () => page.isStrained,
     isBetweenBeats: () => {
       if (!page.isStrained || isBeating) return false;
       if (performance.now() - page.beatAt < 400) return true;

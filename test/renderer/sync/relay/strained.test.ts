@@ -47,3 +47,19 @@ test('a strained page sends the first key at once, and then a record at each bea
 test('a strained page applies the first key at once, and then a batch at each beat', async () => {
   expect(await typeWhile('ben')).toEqual([8, 3]);
 });
+
+test('a strained page that runs no other task sends each beat’s letters in that beat', async () => {
+  const { people, passBusy, settle, gaps } = await startTypists([TODAY, OPEN]);
+  const [ana, ben] = people as [Typist, Typist];
+  vi.spyOn(crypto.subtle, 'sign').mockReturnValue(new Promise(() => {}));
+  page.isStrained = true;
+  const sent: number[] = [];
+  for (const letters of ['abc', 'def', 'ghi']) {
+    passBusy(400);
+    await ana.type(letters);
+    sent.push(ana.line.sent.length);
+  }
+  expect(sent).toEqual([1, 2, 3]);
+  await settle();
+  expect([ben.lines()[0], ana.writer.sent, gaps]).toEqual(['Line 0: abc def ghi ', true, []]);
+});
