@@ -30,10 +30,26 @@ export const NUMBER_WITH_CODE: RegExp = new RegExp(
 /** The numbers and codes in a match of `NUMBER_WITH_CODE`. */
 export const DIALLED: RegExp = /(?:\+|\((?=\d))?\d(?:(?:[ \u00a0().-]|\) | \()?\d){3,}(?: ?#)?/g;
 
+type NumberLines = readonly (readonly [line: string, numbers: readonly string[]])[];
+
+const ANY_PHONE = new RegExp(PHONE);
+/**
+ * An open meeting is searched every few seconds. Each time, the browser would compile `NUMBER_WITH_CODE` anew, which holds up a
+ * key by 50 ms or more. Few texts have a phone number, and those rarely change.
+ */
+const searched = new Map<string, NumberLines>();
+const MAX_SEARCHED = 50;
+
 /** The lines of a number whose code is in the next paragraph, each with its part. */
-export function codedNumbers(text: string): (readonly [line: string, numbers: readonly string[]])[] {
-  // `matchAll` works on a copy of the pattern, whose compilation would hold up a key by tens of milliseconds.
-  if (!/\d{3}/.test(text) || !text.match(NUMBER_WITH_CODE)?.some((match) => match.includes('\n'))) return [];
+export function codedNumbers(text: string): NumberLines {
+  if (!ANY_PHONE.test(text)) return [];
+  const lines = searched.get(text) ?? findCodedNumbers(text);
+  if (searched.size >= MAX_SEARCHED) searched.clear();
+  searched.set(text, lines);
+  return lines;
+}
+
+function findCodedNumbers(text: string): NumberLines {
   return [...text.matchAll(NUMBER_WITH_CODE)].flatMap(({ index, 0: match }) => {
     const start = text.lastIndexOf('\n', index) + 1;
     const lines = text.slice(start).split('\n');
@@ -48,7 +64,7 @@ export function codedNumbers(text: string): (readonly [line: string, numbers: re
 }
 
 /** Each line that has numbers to dial after a label such as "Dial-in:", or in a list right below it, with those numbers. */
-export function labelledNumbers(text: string): (readonly [line: string, numbers: readonly string[]])[] {
+export function labelledNumbers(text: string): NumberLines {
   if (!NUMBERS_LABEL.test(text)) return [];
   let isInList = false;
   return text.split(/\n+/).flatMap((line) => {
