@@ -47,6 +47,7 @@ function watchLine(editor: EditorView, host: Host): PluginView {
   // The caret also enters a line without moving, as in a text whose only line is an action item.
   const onFocus = (): void => {
     const line = editor.hasFocus() ? lineAt(editor.state.selection.$head) : null;
+    if (!due) said = '';
     due ??= line && { line, isChange: false };
     sayLater();
   };

@@ -103,7 +103,8 @@ test.runIf(HAS_ORCA)(
 
     await seek(orca, 'Tab', /^Minutes of Budget/m);
     await expect.poll(() => hasFocus(minutesOf(page))).toBe(true);
-    await orca.hear(/^Decision\./m, () => orca.type('d: we meet in May\n'));
+    // If Tab rested on the heading, the item is named too, but none that she only passed.
+    await orca.hear(/^(Showing Budget\. )?Decision\./m, () => orca.type('d: we meet in May\n'));
     await orca.hear(/Action item, unassigned, due Fri/, () => orca.type('a: book the room by Friday\n'));
     await orca.hear(/^Decision\./m, () => orca.press('Up', 'Up'));
 
@@ -207,7 +208,9 @@ async function chairByEar(orca: Orca, page: Page): Promise<void> {
 
   await orca.hear(/, Plan\./, () => command('Open a three-day sample meeting'));
   await orca.hear(/, Run\./, () => command('Run'));
-  await orca.hear(/Current item/, () => orca.press('ctrl+Return'));
+  // At a weekend, the sample is planned for Monday.
+  if (/today\?/.test(await orca.hear(/Current item|today\?/, () => orca.press('ctrl+Return'))))
+    await orca.hear(/Current item/, () => button(page, 'Start today').click());
   await orca.hear(/Current item/, () => orca.press('ctrl+Return'));
   await expect.poll(() => hasFocus(minutesOf(page))).toBe(true);
   const minutes = await minutesOf(page).textContent();

@@ -35,8 +35,10 @@ export function useShownAnnounced(
   const last = useRef<Place>({ ...place, isSecret: false });
   useDebouncedEffect(`${place.shown} ${live} ${place.isSecret}`, SETTLED_AFTER, () => {
     const words = placeWords(last.current, place, editors.get(item?.id ?? null)?.view.hasFocus() === true);
+    // Somebody who tabs through the items is not told later of those that they passed.
+    if (place.shown !== last.current.shown) announce(words, 'shown item');
+    else if (words !== '') announce(words);
     last.current = place;
-    if (words !== '') announce(words);
   });
 }
 

@@ -19,7 +19,7 @@ type Listener = (text: string, subject: string | symbol) => void;
 
 const listeners = new Set<Listener>();
 
-/** Says `text` to screen readers without moving the focus. It replaces what is still unsaid on the same `subject`. */
+/** Says `text` to screen readers without moving the focus. It replaces what is still unsaid on the same `subject`, even if it is empty. */
 export function announce(text: string, subject?: string): void {
   // A title that ends a sentence may bring its own mark.
   const words = text.replace(/([?!…])\.(?= |$)/g, '$1');
@@ -68,7 +68,8 @@ export function LiveRegion(): ReactNode {
       { capture: true },
     );
     const onMessage: Listener = (text, subject) => {
-      waiting.set(subject, text);
+      if (text === '') waiting.delete(subject);
+      else waiting.set(subject, text);
       flush();
     };
     listeners.add(onMessage);

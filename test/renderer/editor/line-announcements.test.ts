@@ -47,6 +47,14 @@ test.each([
   }
 });
 
+test('a line is named again when the focus returns to it', () => {
+  const { view } = listener().type('d: Buy a van').editor;
+  expect(heard()).toEqual(['Decision.']);
+  view.dom.blur();
+  view.focus();
+  expect(heard()).toEqual(['Decision.']);
+});
+
 test('a new assignee is named, though the editor learns the name a moment later', () => {
   const people = createPeopleSource([]);
   const peer = new Peer(startWith([]), 1);

@@ -95,6 +95,15 @@ test('an announcement does not replace the one before, which a busy screen reade
   expect(messages().filter(Boolean)).toEqual(['Current item: Budget.', 'Decision.']);
 });
 
+test('what is still unsaid on a subject is replaced, or withdrawn', () => {
+  for (const text of ['Showing News.', 'Showing Budget.']) act(() => announce(text, 'item'));
+  expect(heard()).toBe('Showing Budget.');
+  act(() => announce('Showing News.', 'item'));
+  act(() => announce('', 'item'));
+  act(() => announce('Decision.'));
+  expect(heard()).toBe('Decision.');
+});
+
 test('a repeated announcement is heard every time, and differs from its predecessor', () => {
   for (let count = 0; count < 20; count++) {
     act(() => announce('2 online.'));
