@@ -215,12 +215,15 @@ async function chairByEar(orca: Orca, page: Page): Promise<void> {
   await expect.poll(() => hasFocus(minutesOf(page))).toBe(true);
   const minutes = await minutesOf(page).textContent();
   await orca.hear(/Browse mode/, () => orca.press('Insert+a'));
+  // The buttons of all later items lie between the caret and the timer, so she goes by landmark.
+  await seek(orca, 'm', /Clock and people/);
   await seek(orca, 'b', /Pause/);
   await orca.hear(/Timer paused/, () => orca.press('space'));
   expect(await hasFocus(button(page, /^Resume/))).toBe(true);
   expect(await minutesOf(page).textContent()).toBe(minutes);
 
-  await seek(orca, 'shift+b', /Share/);
+  await orca.move('ctrl+Home');
+  await seek(orca, 'b', /Share/);
   await orca.hear(/Share this meeting dialog/, () => orca.press('space'));
 }
 
