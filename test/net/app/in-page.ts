@@ -52,7 +52,9 @@ export function installInPage(): void {
   const now = (): number => performance.timeOrigin + performance.now();
 
   function field(): (HTMLElement & { editor: Editor }) | null {
-    for (const element of document.querySelectorAll('[role=textbox][aria-label^=Minutes]')) {
+    for (const element of document.querySelectorAll(
+      '[data-current-minutes] [role=textbox][aria-label^=Minutes]',
+    )) {
       if (element instanceof HTMLElement && 'editor' in element)
         return element as HTMLElement & { editor: Editor };
     }
