@@ -36,7 +36,7 @@ export function useShownAnnounced(
   useDebouncedEffect(`${place.shown} ${live} ${place.isSecret}`, SETTLED_AFTER, () => {
     const words = placeWords(last.current, place, editors.get(item?.id ?? null)?.view.hasFocus() === true);
     // Somebody who tabs through the items is not told later of those that they passed.
-    if (place.shown !== last.current.shown) announce(words, 'shown item');
+    if (place.shown !== last.current.shown) announce(words, 'shown');
     else if (words !== '') announce(words);
     last.current = place;
   });
