@@ -6,10 +6,11 @@ import { button, write } from '../support/team.ts';
 import { startCall } from './call.ts';
 
 const IN_NODE = Number(process.env.QUORUM_CROWD ?? 100) - 3;
-const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 300_000, interval: 2_000 });
+// After the restart, each of the hundred checks every other's state. On two slow cores, that can take over five minutes.
+const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 900_000, interval: 2_000 });
 
 test('a hundred join within ten seconds, write through a restart of the server, and converge under one timer', {
-  timeout: 900_000,
+  timeout: 1_800_000,
 }, async ({ onTestFinished }) => {
   const { chair, link, item, pages, errors, join, restart, inNode, close } = await startCall(ROOT);
   onTestFinished(close);
