@@ -53,7 +53,7 @@ interface Flight {
 const BATCH_MS = 300;
 /** A change that has waited this long no longer waits for the acknowledgement of earlier records. */
 export const OVERDUE_MS = 400;
-/** Enough for over 40 seconds of typing. */
+/** Enough for 40 seconds of typing. A strained page may use them up sooner, as it sends a record at each beat. */
 export const MAX_IN_FLIGHT = 100;
 /** Repeating a large paste would congest a slow line and use up the room's quota. */
 const MAX_REPEATED_BYTES = 16 * 1024;
