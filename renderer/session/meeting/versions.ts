@@ -6,6 +6,7 @@ import type * as Y from 'yjs';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Dispose } from '../../../shared/base/disposer.ts';
 import { checkDocument } from '../../../shared/doc/check-document.ts';
+import { dropMovedLines } from '../../../shared/doc/closed/drop-moved-lines.ts';
 import { restoreItemOf, restoreVersion } from '../../../shared/doc/restore-version.ts';
 import { checkVersion, upgrade } from '../../../shared/doc/upgrade.ts';
 import type { ItemId, NewId } from '../../../shared/domain/ids.ts';
@@ -82,8 +83,14 @@ export function openVersions(options: VersionsOptions): OwnVersions {
     await read();
   }
 
+  async function readVersion(version: string): Promise<Y.Doc> {
+    const doc = await library.readVersion(version);
+    dropMovedLines(doc, stored.doc);
+    return doc;
+  }
+
   async function restore(version: string, item?: ItemId): Promise<UndoStep | null> {
-    const source = await library.readVersion(version);
+    const source = await readVersion(version);
     try {
       if (checkVersion(source) === 'newer' || checkDocument(source).length > 0)
         throw new UserError(message('history.restore.unsupported'));
@@ -128,7 +135,7 @@ export function openVersions(options: VersionsOptions): OwnVersions {
       await read();
     },
     keep,
-    read: (version) => library.readVersion(version),
+    read: readVersion,
     restore,
     erased: async () => {
       if (!(await stored.erased())) throw new UserError(message('history.erase.notStored'));

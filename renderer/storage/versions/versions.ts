@@ -2,6 +2,7 @@
 // needs, and the states around a repair. A version is read into a document of its own; the meeting is never touched.
 
 import * as Y from 'yjs';
+import { dropMovedLines } from '../../../shared/doc/closed/drop-moved-lines.ts';
 import { copyMeeting } from '../../../shared/doc/copy-meeting.ts';
 import { repairDocument } from '../../../shared/doc/repair-document.ts';
 import { metaOf, SCHEMA_VERSION } from '../../../shared/doc/schema.ts';
@@ -11,7 +12,7 @@ import type { Instant } from '../../../shared/domain/time.ts';
 import { message, UserError } from '../../../shared/i18n/message.ts';
 import { type KeptRow, type LibraryDb, type SnapshotRow, snapshotsFrom } from '../library-db.ts';
 import { crc32 } from '../log/checksum.ts';
-import { isVerified } from '../log/load-meeting.ts';
+import { isVerified, loadMeeting } from '../log/load-meeting.ts';
 import { isShown, keptSnapshots, type VersionReason } from './version-policy.ts';
 
 export interface Version {
@@ -91,6 +92,9 @@ export async function copyVersion(
   const { meeting, doc: from } = await loadVersion(db, id);
   const version = checkVersion(from);
   if (version === 'newer') throw new UserError(message('app.open.updateToCopy'));
+  const current = await loadMeeting(db, meeting);
+  if (current) dropMovedLines(from, current.doc);
+  current?.doc.destroy();
   const fill = (to: Y.Doc): void => {
     copyMeeting(from, to, now);
     // Nobody else has this copy, so there is nobody whom a wrong version could mislead.

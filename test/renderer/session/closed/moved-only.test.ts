@@ -6,6 +6,7 @@ import { knownLines } from '../../../../renderer/editor/find/known-lines.ts';
 import { findFindings } from '../../../../renderer/editor/review/findings.ts';
 import { eraseMoved } from '../../../../renderer/session/closed/move.ts';
 import { noteLineStarts } from '../../../../renderer/session/meeting/text/note-line-starts.ts';
+import { dropMovedLines } from '../../../../shared/doc/closed/drop-moved-lines.ts';
 import { blankWords, readWords } from '../../../../shared/doc/closed/move-words.ts';
 import { editItem } from '../../../../shared/doc/commands/items.ts';
 import { moveMinutes } from '../../../../shared/doc/commands/move-minutes.ts';
@@ -17,10 +18,11 @@ import { PURGE } from '../../../../shared/doc/origins.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { noteWriter } from '../../../../shared/doc/writers.ts';
 import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
+import type { RichBlock } from '../../../../shared/text/rich-text.ts';
 import { ITEMS, noteTaker } from '../../../convergence/forgotten-next/note-taker.ts';
 import { closeItem } from '../../../shared/doc/close-item.ts';
 import { fork, meet, newId } from '../../../shared/doc/peers.ts';
-import { NOW, para } from '../../../shared/publish/sample-record.ts';
+import { action, NOW, para } from '../../../shared/publish/sample-record.ts';
 import { splice } from '../../../shared/text/edit.ts';
 
 const [NEWS, PAY] = ITEMS;
@@ -34,7 +36,7 @@ function move(doc: Y.Doc): void {
   eraseMoved({ newId, now: () => NOW } as never, doc, [PAY]);
 }
 
-function withLateLine() {
+function withLateLine(line: RichBlock = para('zqLat')) {
   const ana = noteTaker();
   closeItem(ana.doc, PAY, ['ben']);
   ana.press({ type: 'start', item: NEWS }, 0);
@@ -44,7 +46,7 @@ function withLateLine() {
   noteLineStarts(ben.doc, ben.open.meeting.getState, ben.clock.now);
   ana.press({ type: 'next', from: NEWS, to: PAY }, 10);
   ben.clock.minutes = 11;
-  ben.write(NEWS, para('zqLat'));
+  ben.write(NEWS, line);
   meet(ana.doc, ben.doc);
   return { ana, ben };
 }
@@ -82,6 +84,16 @@ test('D191: moving a late line erases it, and no other deleted word of the item 
   move(ana.doc);
   eraseFromVersion(version, ana.doc);
   for (const each of [ana.doc, version]) expect(stored(each)).toEqual(['okNew', 'okOld']);
+  expect(shown(version)).toEqual(['okNew', 'okOld']);
+});
+
+test('a version from before a late action item moved shows neither its words nor its due date', () => {
+  const { ana } = withLateLine(action('late', 'zqAct', { due: '2027-02-05' }));
+  const version = fork(ana.doc);
+  move(ana.doc);
+  eraseFromVersion(version, ana.doc);
+  dropMovedLines(version, ana.doc);
+  expect(JSON.stringify(readRecord(version))).not.toContain('2027-02-05');
   expect(shown(version)).toEqual(['okNew', 'okOld']);
 });
 
