@@ -26,14 +26,15 @@ import { readSigned } from './closed-items.ts';
 export interface Participants {
   /** The people who were ticked while it was held, whoever reads it today. */
   readonly participants: readonly PersonId[];
-  /** Who was out of the room while it was held. Empty without voting rules. */
+  /** Who was out of the room while it was held. */
+  readonly sentOut: readonly Outside[];
+  /** The same for votes and the session's own minutes, which count those people only under voting rules. */
   readonly outside: readonly Outside[];
 }
 
-/** Only voting rules count who is in the room. */
 export function participantsOf(...of: Parameters<typeof attendanceOf>): Participants {
   const [found, { meta }] = [attendanceOf(...of), of[1]];
-  return meta.voting ? found : { ...found, outside: [] };
+  return { ...found, outside: meta.voting ? found.sentOut : [] };
 }
 
 /** For the open minutes. The entries' signatures are not checked, since any editor can write the attendance anyway. */
@@ -43,8 +44,8 @@ export function readLeftRoom(id: MeetingId, doc: Y.Doc, meeting: Meeting): Pick<
   // Of two sessions of one item, every device takes the same.
   const leftRoom = [...new Map(all.map((session) => [session.item, session]))].flatMap(([item, session]) => {
     const slots = findItem(meeting.days, item)?.item.slots.map((slot) => slot.id) ?? [];
-    const { outside } = attendanceOf(doc, meeting, session, [item, ...slots], computerZone());
-    return outside.length > 0 ? leftRoomFor(meeting, item, outside) : [];
+    const { sentOut } = attendanceOf(doc, meeting, session, [item, ...slots], computerZone());
+    return sentOut.length > 0 ? leftRoomFor(meeting, item, sentOut) : [];
   });
   return { leftRoom: leftRoom.toSorted((a, b) => (a.from ?? 0) - (b.from ?? 0) || compare(a.item, b.item)) };
 }
@@ -56,7 +57,7 @@ function attendanceOf(
   session: Session,
   covered: readonly ItemId[],
   ownZone: TimeZone,
-): Participants {
+): Omit<Participants, 'outside'> {
   const stays = deriveRun(run).stays.filter(({ item }) => covered.includes(item));
   const date = findItem(days, session.item)?.day.date;
   const dayEnd = date ? instantOf(addDays(date, 1), 0, meta.timeZone ?? ownZone) : Infinity;
@@ -77,7 +78,7 @@ function attendanceOf(
   const changes = session.entries.map(({ signedAt }) => signedAt).filter((at) => from < at && at <= to);
   return {
     participants: peopleOf(seatsDuring(session, from, to)),
-    outside: stretchesOf([from, ...changes.sort((a, b) => a - b)], outsideAt),
+    sentOut: stretchesOf([from, ...changes.sort((a, b) => a - b)], outsideAt),
   };
 }
 

@@ -232,6 +232,12 @@ test('every reader learns who leaves the room for a closed session, and who come
   await eventually(() => [outsideOf(his), readersOf(his)]).toEqual([[], ['Ana Ben Cy']]);
 });
 
+test('without voting rules, those who leave the room are known too, but change no count of a vote', async () => {
+  const { open } = await startBoard(['Ben']);
+  await done(open.closed.close(PAY, [], { left: await idsOf(open, 'Ben') }));
+  expect(stateOf(open)?.sessions[0]).toMatchObject({ sentOut: [{ person: 'ben', to: null }], outside: [] });
+});
+
 test('a voter is outside a closed session only from when he was sent out, and never after it ended', async () => {
   const { ana, open } = await startBoard(['Ben', 'Cy'], underRules());
   const [ben, cy] = [await idsOf(open, 'Ben'), await idsOf(open, 'Cy')];
