@@ -5,7 +5,6 @@ import { useLocation } from 'wouter';
 import type { MeetingId } from '../../../shared/domain/ids.ts';
 import { shownName } from '../../../shared/i18n/display-names.ts';
 import { formatList, t } from '../../../shared/i18n/translate.ts';
-import { isOwned } from '../../session/access/personal/personal-state.ts';
 import { hasUndelivered } from '../../session/access/undelivered.ts';
 import { updateMemory } from '../../session/library/rooms/shared-meetings.ts';
 import { useSharingStates } from '../../session/library/rooms/use-sharing-states.ts';
@@ -15,6 +14,7 @@ import { type Services, useServices } from '../../session/services.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Strip } from '../../ui/display/strip.tsx';
 import { DEVICES } from '../routes/paths.ts';
+import { recoveryOffer } from './recovery-offer.ts';
 
 export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[] }): ReactNode {
   const { library, host } = useServices();
@@ -26,12 +26,10 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
   const [isOfferClosed, isOfferKnown] = useSetting('personal.offerClosed');
   const byName = (): Map<string, MeetingId[]> => new Map();
   const affected = { lostSeries: byName(), isSplit: byName(), newRole: byName() };
-  let offer: 'offer' | 'offerInBrowser' | null = null;
-  for (const { id, series, title } of all.filter(({ deletedAt }) => deletedAt === null)) {
+  const kept = all.filter(({ deletedAt }) => deletedAt === null);
+  const offer = recoveryOffer(kept, memoryOf, host.kind === 'browser');
+  for (const { id, series, title } of kept) {
     const { room } = memoryOf(id);
-    // A browser's data is often cleared, and has no backup.
-    if (isOwned(room) && host.kind === 'browser') offer ??= 'offerInBrowser';
-    if (isOwned(room) && room.invite.series) offer = 'offer';
     const name = series || title;
     const add = (to: Map<string, MeetingId[]>): unknown => to.set(name, [...(to.get(name) ?? []), id]);
     if (room?.newRole && !personal?.isShutOut) add(affected.newRole);
@@ -40,8 +38,8 @@ export function AccessNotices({ all }: { readonly all: readonly MeetingSummary[]
     if (room.isSplit) add(affected.isSplit);
   }
   const markTold = (id: string): Promise<unknown> =>
-    settings.update('secret:replacements', (kept) =>
-      kept.map((each) => (each.id === id ? { ...each, names: [] } : each)),
+    settings.update('secret:replacements', (before) =>
+      before.map((each) => (each.id === id ? { ...each, names: [] } : each)),
     );
   const undelivered = (ids: readonly MeetingId[]): ReactNode =>
     hasUndelivered(all, ids, memoryOf) && ` ${t('app.readOnly.undelivered')}`;
