@@ -90,9 +90,12 @@ export function sourceOf(task: Task): ActionLine & Pick<Task, 'of'> {
   return isTaskList(task.of) ? { ...task.origin.line, of: task.origin.of } : task;
 }
 
-/** "2 Feb A6" in a series, whose meetings all have an A6; else "A6". */
+/** "2 Feb A6" in a series, whose meetings all have an A6, and for a closed session, which does not know its series; else "A6". */
 export function taskReference(task: Task, today?: CalendarDate): string {
-  return task.of.seriesId || task.of.series ? referenceOf(task, dateLocale(), today) : `A${numberText(task)}`;
+  const { seriesId, series, kind } = task.of;
+  return seriesId || series || kind === 'closed'
+    ? referenceOf(task, dateLocale(), today)
+    : `A${numberText(task)}`;
 }
 
 export function isOpen({ status }: Pick<ActionLine, 'status'>): boolean {

@@ -1,6 +1,7 @@
 // A board's clerk keeps the minutes of a standing closed item. Ben reads it, and Cy leaves the room for it.
 
 import { beforeEach, expect, test, vi } from 'vitest';
+import { taskReference } from '../../../../renderer/features/actions/model/action-entry.ts';
 import { publishAndApprove } from '../../../../renderer/features/publish/approval/earlier-minutes.ts';
 import { closedOutgoing, sessionsByMeeting } from '../../../../renderer/features/publish/closed-outgoing.ts';
 import { type Outgoing, outgoingOf } from '../../../../renderer/features/publish/outgoing.ts';
@@ -19,6 +20,7 @@ import { readRecord, writeRecord } from '../../../../shared/doc/record.ts';
 import { runOf } from '../../../../shared/doc/schema.ts';
 import { readRegister } from '../../../../shared/doc/series/read-register.ts';
 import type { ItemId, MeetingId, PersonId } from '../../../../shared/domain/ids.ts';
+import { tasksOf } from '../../../../shared/domain/registers/tasks.ts';
 import { occurrenceId } from '../../../../shared/domain/series/next-id.ts';
 import { parseRecurrence } from '../../../../shared/domain/series/recurrence.ts';
 import { seriesIn } from '../../../../shared/domain/series/series-registers.ts';
@@ -198,6 +200,10 @@ test('over three months, the open and the closed minutes are published, approved
     ['zqTask 1', 'zqTask 2'],
   ]);
   expect(february).toMatch(/\[x\].*zqTask 0.*1 Jan 2030 A101/);
+  const sessions = (await readRegisters(ana.library)).registers.filter(({ kind }) => kind === 'closed');
+  const references = tasksOf(sessions).map((task) => taskReference(task));
+  expect(references.filter((each) => /^(1 Jan|Jan 1) A101$/.test(each))).toHaveLength(1);
+  expect(new Set(references).size).toBe(3);
   expect(march).toMatch(/minutes of 5 February 2030.*approved/i);
   for (const text of [january, february, march]) {
     expect(text).toMatch(/Left the room.*Cy \(09:40–09:52\)/);
