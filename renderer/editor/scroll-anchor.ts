@@ -11,6 +11,8 @@ const LINES = [
   'li:not([data-findable] *, [data-id] *)',
   '[data-findable] :is(p, h4, h5, h6, pre, div[dir])',
 ].join();
+// i18n-ignore: a selector
+const SELECTED = ':scope > [data-all-notes] > [data-selected]';
 /** Most of these lines decide, so one that is moved away does not take the view along. */
 const VOTERS = 5;
 
@@ -54,6 +56,9 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
   /** The fraction of a pixel that the browser has not scrolled. */
   let owed = 0;
   let frame = 0;
+  let windowWidth = innerWidth;
+  /** The selected item, and how far below the scroller's top it began. */
+  let selected: { readonly section: Element; readonly depth: number } | null = null;
 
   const look = (): void => {
     if (frame) cancelAnimationFrame(frame);
@@ -61,10 +66,20 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
     changes.takeRecords();
     scrolled = scroller.scrollTop;
     const { top, bottom } = scroller.getBoundingClientRect();
+    const section = scroller.querySelector(SELECTED);
+    selected = section && { section, depth: topOf(section) - top };
     const measure = [...holders].find((holder) => holder.hasFocus())?.top;
     const held = measure?.() ?? Number.NaN;
     if (measure && held >= top && held < bottom) seen = [{ measure, top: held }];
     else seen = scrolled > 0 ? linesFrom(scroller, top).map((line) => ({ measure: line, top: line() })) : [];
+  };
+  /** A new window width lays out the bars anew. The selected item's heading then stays in view, unless that hides the held line. */
+  const headingMove = (): number | null => {
+    if (innerWidth === windowWidth || !selected?.section.isConnected) return null;
+    const { top, height } = scroller.getBoundingClientRect();
+    const move = scrolled > 0 ? topOf(selected.section) - top - selected.depth : 0;
+    const held = (seen[0]?.measure() ?? top) - top - move;
+    return selected.depth >= 0 && Math.max(selected.depth, held) < height * 0.9 ? move : null;
   };
   const settle = (): void => {
     const { scrollTop, scrollHeight, clientHeight } = scroller;
@@ -76,7 +91,9 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
       const now = measure();
       return now === null || top === null ? [] : now - top + scrollTop - scrolled;
     });
-    const moved = moves.sort((a, b) => a - b)[moves.length >> 1] ?? 0;
+    const usual = moves.sort((a, b) => a - b)[moves.length >> 1] ?? 0;
+    const heading = headingMove();
+    const moved = heading === null ? usual : heading + scrollTop - scrolled;
     const hasMoved = isPulled ? moves.length > 0 : Math.abs(moved) >= 1;
     // After a jump, what was in view no longer counts.
     if (hasMoved && Math.abs(byHand) < clientHeight) {
@@ -95,7 +112,11 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
     if (frame || scroller.scrollTop !== scrolled) settle();
   };
   const changes = new MutationObserver(soon);
-  const resized = new ResizeObserver(settle);
+  const resized = new ResizeObserver(() => {
+    settle();
+    // Only now have the bars followed the window's width: a scroll event comes before the media queries' events.
+    windowWidth = innerWidth;
+  });
   const observe = (): void => {
     resized.disconnect();
     for (const box of [scroller, ...scroller.children]) resized.observe(box, { box: 'border-box' });

@@ -120,6 +120,21 @@ test('a click in the agenda lands on the heading, also of the last item', async 
   expect(present(tops[0]) - (await topOf(main(chair)))).toBeLessThan(100);
 });
 
+test('a narrower window keeps the heading of the item that is being written in view', async () => {
+  const size = present(chair.viewportSize());
+  const depth = async () => Math.round((await topOf(selectedTitle(chair))) - (await topOf(main(chair))));
+  await minutesOf(chair).click();
+  const before = await depth();
+  for (const width of [900, 400, size.width]) {
+    await chair.setViewportSize({ ...size, width });
+    await chair.evaluate(
+      () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))),
+    );
+    await expect.poll(async () => Math.abs((await depth()) - before), { timeout: 20_000 }).toBeLessThan(12);
+  }
+  await minutesOf(chair).blur();
+});
+
 test('a reader stays at the end of what is written, and nothing moves for somebody who reads further down', async () => {
   const before = await topOf(selectedTitle(chair));
   await minutesOf(writer).click();
