@@ -76,7 +76,7 @@ test('a link to the next meeting says what it lacks, and its review shares the e
   const review = new URL(host.url()).hash.replace(/plan$/, 'run/review');
   await button(host, 'Share').click();
   await button(host, 'Copy guest link').click();
-  await host.getByText(/^This link lacks the earlier meetings/).waitFor();
+  await host.getByText(/^This link lacks the earlier meetings.*only in its published minutes/).waitFor();
   const guest = await apps[1].open(await copyLink(host, 'Copy guest link'));
   await button(guest, 'Join').click();
   await go(host, review);

@@ -54,7 +54,9 @@ export function UpcomingMeetings({
           <DateRow key={next.id} meeting={next} isNext />
         ) : (
           <li className={styles.row}>
-            <span className={cx(styles.text, styles.quiet)}>{t('series.noNext')}</span>
+            <span className={cx(styles.text, styles.quiet)}>
+              {t(listed.document ? 'series.noNext' : 'series.noNextHere')}
+            </span>
             {mayEdit && (
               <Button size="sm" onPress={() => setAdding(true)}>
                 {t('series.add.open')}

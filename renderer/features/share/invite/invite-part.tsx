@@ -213,7 +213,7 @@ export function InvitePart(props: {
   );
 }
 
-/** A link to one meeting lacks the action items that it reviews, which are stored in the earlier ones. */
+/** A link to one meeting lacks the action items that it reviews, which are stored in the earlier ones, until a published version copies them. */
 function LackedReview() {
   const count = useReview()?.tasks.length ?? 0;
   return (
