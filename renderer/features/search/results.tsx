@@ -30,7 +30,8 @@ function MeetingGroup({ of, hrefs }: { readonly of: MeetingHits; readonly hrefs:
   const inList = of.hits.find(({ isInList }) => isInList);
   const hits = of.hits.filter((hit) => hit !== itself);
   return (
-    <section className={styles.group} aria-label={title || t('common.untitledMeeting')}>
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for controls, and the meetings of a series would be landmarks of one name
+    <section role="group" className={styles.group} aria-label={title || t('common.untitledMeeting')}>
       <h2 className={styles.meeting}>
         <a data-hit href={inList ? hrefs.hit(inList) : hrefs.meeting(of)}>
           {itself?.title.text ? <Marked {...itself.title} /> : title || t('common.untitledMeeting')}
