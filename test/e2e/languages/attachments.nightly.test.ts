@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { PDFDocument } from '@cantoo/pdf-lib';
 import { test } from 'vitest';
 import { ROOT } from '../../../build/scripts/project.ts';
+import { selectedItem } from '../support/meeting.ts';
 import {
   attachFiles,
   checkPopup,
@@ -57,10 +58,10 @@ test('attachments: list, previews, transcripts and images in the minutes', async
   await minutesOf(page).locator('figure img').click();
   await page.keyboard.press('Backspace');
   await page.getByRole('button', { name: 'run.png', exact: true }).waitFor({ state: 'detached' });
-  await page.locator('article[data-files-of]').evaluate((article) => {
+  await selectedItem(page).evaluate((item) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File(['corrected'], 'slides.pdf'));
-    article.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    item.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
   });
   await checkPopup(page, 'alertdialog', 'files-replace');
 

@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { VOTING_WORDS } from '../../../shared/domain/voting/voting-words.ts';
 import type { MessageKey, MessageValues } from '../../../shared/i18n/message.ts';
+import { selectedTitle } from '../support/meeting.ts';
 import { byRole, checkScreen, own, startTour, t, tourSample, tourView } from '../support/tour.ts';
 
 const MINUTE = 60_000;
@@ -75,11 +76,18 @@ test('a meeting that runs late, and its timer windows', async () => {
   await press('run.pause');
   await check('run-late', 'run.resume');
   await press('run.resume');
+  const depth = (): Promise<number> =>
+    selectedTitle(page).evaluate(
+      (title) =>
+        title.getBoundingClientRect().top - Number(title.closest('main')?.getBoundingClientRect().top),
+    );
+  const wide = await depth();
   await onPhone(async () => {
     await byRole(page, 'button', 'run.toggleSidebar').waitFor();
     await checkScreen(page, 'run-phone');
-    const scrolled = await page.getByRole('main').evaluate((main) => main.scrollTop);
-    expect(scrolled, 'narrowing the window keeps the minutes in view').toBe(0);
+    expect(Math.abs((await depth()) - wide), 'narrowing the window keeps the item in its place').toBeLessThan(
+      12,
+    );
     await press('run.toggleSidebar');
     await press('run.replan.open');
     await page.getByText(t('run.replan.postpone')).click();
@@ -197,7 +205,10 @@ test('a small meeting, left running overnight', async () => {
   await control('run.end', { unit: 'meeting' });
   await check('small-end', 'run.leftRunning.title', { unit: 'meeting' });
   await byRole(page.getByRole('dialog'), 'button', 'run.end', { unit: 'meeting' }).click();
-  await check('small-ended', 'run.send');
+  await page.locator('[data-results]').getByText(t('publish.results.unpublished')).waitFor();
+  await page.getByText(t('run.send')).filter({ visible: true }).first().waitFor();
+  // The date line is that of the minutes, which have no pseudo-locale.
+  await checkScreen(page, 'small-ended', ['March', 'Mar', 'Wed']);
   await click('link', 'run.times.title');
   await check('small-times', 'run.times.sum.total');
 

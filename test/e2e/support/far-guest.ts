@@ -57,7 +57,7 @@ export async function meetFarApart(prepare?: (host: Page) => Promise<void>): Pro
   await prepare?.(host);
   await button(host, 'Share').click();
   await host.getByRole('textbox', { name: 'Your name' }).fill('Ana');
-  await button(host, 'Copy link').click();
+  await button(host, /^Copy (team )?link$/).click();
   const link = await host.getByRole('textbox', { name: 'Invite link' }).inputValue();
   await host.keyboard.press('Escape');
   const guest = await guestApp.open(new URL(link).hash);

@@ -1,6 +1,7 @@
 // Steps shared by the tours of the editor, attachments and History.
 import type { Locator, Page } from 'playwright-core';
 import type { AppOptions } from './app.ts';
+import { selectedItem } from './meeting.ts';
 import { byRole, checkScreen, own, startTour, t, tourView } from './tour.ts';
 
 export const minutesOf = (page: Page): Locator => byRole(page, 'textbox', 'common.minutes');
@@ -50,7 +51,9 @@ export async function checkPopup(
 
 export async function attachFiles(page: Page, files: Readonly<Record<string, Buffer>>): Promise<void> {
   const chooser = page.waitForEvent('filechooser');
-  await page.getByRole('button', { name: t('attachments.attachFiles') }).click();
+  await selectedItem(page)
+    .getByRole('button', { name: t('attachments.attachFiles') })
+    .click();
   await (await chooser).setFiles(
     Object.entries(files).map(([name, buffer]) => ({ name, buffer, mimeType: '' })),
   );

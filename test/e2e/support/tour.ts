@@ -30,6 +30,9 @@ export const t = (await loadTranslator(matchLanguage([LOCALE]))).format;
 /** The same in every language, or translated by React Aria, which has no pseudo-locale. */
 const UNTRANSLATED = 'Quorum Markdown min am pm Berlin Phoenix Dismiss'.split(' ');
 
+/** Two lines of the sample's notes end in dates, which are written out when it is opened. */
+const SAMPLE_DATES = /^(Rìvèrsìdè|Vìrtùàl,) \d/;
+
 /** Marks text as the user's own, so that it does not count as untranslated. */
 export function own(text: string): string {
   return IS_PSEUDO ? text.replace(/[aeiou]/g, (vowel) => `${vowel}\u0300`.normalize()) : text;
@@ -86,7 +89,9 @@ export async function checkScreen(page: Page, screen: string, names: readonly st
   if (!IS_PSEUDO || CONDITIONS.length > 0) return;
   const problems = [
     ...(await axeViolations(page)),
-    ...(await page.evaluate(plainWords, [...UNTRANSLATED, ...names])).map((text) => `untranslated: ${text}`),
+    ...(await page.evaluate(plainWords, [...UNTRANSLATED, ...names]))
+      .filter((text) => !SAMPLE_DATES.test(text))
+      .map((text) => `untranslated: ${text}`),
     ...(await page.evaluate(clippedText)).map((text) => `clipped: ${text}`),
   ];
   expect.soft(problems, screen).toEqual([]);
