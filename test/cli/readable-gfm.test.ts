@@ -125,6 +125,13 @@ describe.skipIf(!cmark)('read by cmark-gfm', () => {
     expect(outline(read)).toEqual(outline(html));
   });
 
+  test('a line that begins with a link to code with "]:" in it is no link definition', () => {
+    const link = { type: 'link', attrs: { href: 'https://a.example/' } } as const;
+    const { read, html } = both(minuted(para(text('0]:end', link, { type: 'code' }))));
+    expect(wordsOf(read)).toContain('0]:end');
+    expect(outline(read)).toEqual(outline(html));
+  });
+
   test.for(SAMPLES)('%s has every word that is laid out for its PDF', (name) => {
     const { record } = sample(name);
     const { blocks } = buildPrintable(record, { ...defaultPublishOptions('minutes', NOW), summary: false });

@@ -21,6 +21,8 @@ type MarkType = StyleMark | 'link';
 const ORDER: readonly MarkType[] = ['link', ...STYLE_MARKS.filter((mark) => mark !== 'code')];
 const DELIMITERS: Readonly<Partial<Record<StyleMark, string>>> = { bold: '**', italic: '_', strike: '~~' };
 const TAGS = { ...STYLE_TAGS, bold: 'strong', italic: 'em', strike: 'del' } as const;
+/** A link with "]:" in code, which has no escapes. At the start of a paragraph it reads as a link definition, which prints nothing. */
+const DEFINITION = /^\[(?:[^\\[\]]|\\.)*\]:/u;
 
 /**
  * Where the text stands: a paragraph may have several lines; in an action, parentheses and the long dash are escaped too,
@@ -61,7 +63,8 @@ export function renderInlineMarkdown(
     else result += result === '' ? htmlBreak.trimStart() : htmlBreak;
   }
   flush();
-  return result;
+  // A space keeps it a paragraph, and shows nowhere.
+  return place === 'paragraph' && DEFINITION.test(result) ? `&#32;${result}` : result;
 }
 
 export function inlineOfSpans(parts: readonly Span[]): readonly RichInline[] {
