@@ -6,7 +6,7 @@ import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import { present } from '../../../shared/doc/peers.ts';
 import { action, para } from '../../../shared/publish/sample-record.ts';
 import { startDevice } from '../access/team.ts';
-import { NEWS } from '../series/desk.ts';
+import { date, NEWS } from '../series/desk.ts';
 import { testPage } from '../test-session.ts';
 import { boardRecord, closeFor, PAY } from './board.ts';
 
@@ -16,7 +16,7 @@ test('an action item that moved into a closed session is in no earlier version, 
   const ana = await startDevice('Ana');
   const open = await ana.open(await ana.library.create((doc) => writeRecord(doc, boardRecord())));
   const news = present(itemText(open.doc, NEWS, 'minutes'));
-  const content = [para('Rota agreed.'), action('raise', 'Raise', { due: '2030-02-05' })];
+  const content = [para('Rota agreed.'), action('raise', 'Raise', { due: date('2030-02-05') })];
   writeRichText(news, { type: 'doc', content });
   await open.versions.keep('named', 'Before');
   const { id } = present(open.versions.list.getState().versions?.find(({ name }) => name === 'Before'));

@@ -17,6 +17,7 @@ import { lastErasure, readErasures } from '../../../../shared/doc/erasures.ts';
 import { PURGE } from '../../../../shared/doc/origins.ts';
 import { readRecord } from '../../../../shared/doc/record.ts';
 import { noteWriter } from '../../../../shared/doc/writers.ts';
+import type { CalendarDate } from '../../../../shared/domain/time.ts';
 import { layoutOf } from '../../../../shared/text/crdt/read/text-index.ts';
 import type { RichBlock } from '../../../../shared/text/rich-text.ts';
 import { ITEMS, noteTaker } from '../../../convergence/forgotten-next/note-taker.ts';
@@ -88,7 +89,7 @@ test('D191: moving a late line erases it, and no other deleted word of the item 
 });
 
 test('a version from before a late action item moved shows neither its words nor its due date', () => {
-  const { ana } = withLateLine(action('late', 'zqAct', { due: '2027-02-05' }));
+  const { ana } = withLateLine(action('late', 'zqAct', { due: '2027-02-05' as CalendarDate }));
   const version = fork(ana.doc);
   move(ana.doc);
   eraseFromVersion(version, ana.doc);
