@@ -66,8 +66,6 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
     changes.takeRecords();
     scrolled = scroller.scrollTop;
     const { top, bottom } = scroller.getBoundingClientRect();
-    const section = scroller.querySelector(SELECTED);
-    selected = section && { section, depth: topOf(section) - top };
     const measure = [...holders].find((holder) => holder.hasFocus())?.top;
     const held = measure?.() ?? Number.NaN;
     if (measure && held >= top && held < bottom) seen = [{ measure, top: held }];
@@ -103,6 +101,9 @@ function createAnchor(scroller: HTMLElement): ScrollAnchor {
       owed = (to - scroller.scrollTop) % 1;
     }
     look();
+    // Not in `look`, which runs for each letter. What moves the item also scrolls or resizes, and so settles.
+    const section = scroller.querySelector(SELECTED);
+    selected = section && { section, depth: topOf(section) - topOf(scroller) };
     if (Math.abs(byHand) >= 1) for (const listener of listeners) listener();
   };
   const soon = (): void => {
